@@ -26,7 +26,7 @@ func Agree(id ID, by, hash uint64) {
 		stating(keyOf(id, by), statementOf(id, by, some(hash)))
 	}
 	if where == "" {
-		tell(id, 0)
+		visit(VisitAgreement, id, by, hash)
 		nearAgreement(id, by, some(hash), again)
 		return
 	}
@@ -35,7 +35,7 @@ func Agree(id ID, by, hash uint64) {
 	if by != 0 {
 		detail += ", by " + keyText(by)
 	}
-	if tracing() {
+	if Tracing() {
 		detail += "\n" + bothValues(some(hash), first)
 	}
 	fail(&Violation{Oracle: "agree " + a.Name, Pos: a.Pos, Detail: detail})
@@ -54,7 +54,7 @@ func bothValues(own, first uint64) string {
 // value of this process, and whether that has had the key before.
 func differs(id ID, by, value uint64) (where string, firstValue uint64, again bool) {
 	first, fresh := agreed(id, by, value)
-	if fresh && tracing() {
+	if fresh && Tracing() {
 		traceAgreed(id, by, value)
 	}
 	switch {

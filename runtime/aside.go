@@ -16,8 +16,8 @@ func aside(f func()) {
 	f()
 }
 
-// asideUncounted is aside for an f that calls instrumented code, such as a String method. A library's run with
-// a timeline then has the same coverage as one without.
+// asideUncounted is aside for an f that calls instrumented code, such as a String method. A run in this process
+// with a timeline then has the same coverage as one without.
 func asideUncounted(f func()) {
 	if Tracing() && draw.On() {
 		before := append([]byte(nil), Counters()...)
@@ -26,9 +26,9 @@ func asideUncounted(f func()) {
 	aside(f)
 }
 
-// asideUnlessObserved is aside for taking notes. Those that an observer needs are part of the run.
-func asideUnlessObserved(f func()) {
-	if observer.Values {
+// asideUnlessHeard is aside for taking notes. Those that a listener needs are part of the run.
+func asideUnlessHeard(f func()) {
+	if wanted.texts {
 		f()
 	} else {
 		aside(f)

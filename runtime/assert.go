@@ -45,7 +45,7 @@ func AssertUnreachable(id ID, details Details) {
 	if raceEnabled {
 		defer Hide()()
 	}
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 	assertionFailed(id, propertyBin[id], details)
 }
 
@@ -64,7 +64,7 @@ func assertionFailed(id ID, bin uint32, details Details) {
 	a := describe(id)
 	v := &Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: formatDetails(details)}
 	if world != nil && world.Injected(details) {
-		if tracing() {
+		if Tracing() {
 			tracef("    ijon %s: excused, the error was injected: %s", v.Oracle, v.Detail)
 		}
 		return

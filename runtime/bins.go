@@ -93,11 +93,11 @@ func (b *binMap) add(t Touch) {
 func hitBin(bin uint32) bool { return hitBinIn(bin, Event) }
 
 // hitAgain counts a hit if that needs no atomic operation, and reports whether it has. That is so for a bin that has
-// been hit before, in a program with a listener, since that runs one goroutine at a time.
+// been hit before, in a program that runs one goroutine at a time; see [Listener].
 //
 //go:norace
 func hitAgain(bin uint32) bool {
-	if listener == nil || hits[bin] == 0 {
+	if !wanted.serial || hits[bin] == 0 {
 		return false
 	}
 	hits[bin]++
@@ -121,7 +121,7 @@ func firstHit(bin, event uint32) {
 	if c := coverage; c != nil {
 		c.note(bin)
 	}
-	if tracing() {
+	if Tracing() {
 		traceBin(bin)
 	}
 }

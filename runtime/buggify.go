@@ -47,7 +47,7 @@ func Buggify(id ID, site uint64, choices ...string) int {
 		showFiring(id, choices[choice], atomic.AddUint64(&insts.now[counts], 1))
 	}
 	listValue(id, uint64(1+choice), choices[choice])
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 	return 1 + choice
 }
 
@@ -58,9 +58,9 @@ func showFiring(id ID, choice string, nth uint64) {
 	switch {
 	case !on && nth == 1:
 		fmt.Fprintf(os.Stderr, "ijon: buggify %s: %s\n", describe(id).Name, choice)
-	case tracing() && nth < maxShown:
+	case Tracing() && nth < maxShown:
 		traceValue(id, 0, func(Annotation) string { return choice })
-	case tracing() && nth == maxShown:
+	case Tracing() && nth == maxShown:
 		traceValue(id, 0, func(Annotation) string { return choice + " (later ones are not shown)" })
 	}
 }

@@ -48,10 +48,7 @@ func Eventually(id ID, by uint64, pos string, key ...interface{}) {
 	} else if open := openAlone(id, by); open != nil {
 		atomic.StoreUint64(open, keyOf(id, by))
 	}
-	if observer.Visit != nil {
-		a := describe(id)
-		observer.Visit(Visit{Name: a.AntecedentName()})
-	}
+	visit(VisitAntecedent, id, by, 0)
 }
 
 // Fulfill is the consequent of [Eventually].
@@ -64,7 +61,7 @@ func Fulfill(id ID, by uint64) {
 	} else if open := openAlone(id, by); open != nil && atomic.CompareAndSwapUint64(open, keyOf(id, by), 0) {
 		hitBin(propertyBin[id] + uint32(Met))
 	}
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 }
 
 // Waive drops the obligation of a key that this machine has opened, if there is one.
@@ -108,7 +105,7 @@ const (
 	SurvivesCrash Survival = "crash"
 )
 
-// AntecedentName returns the name under which an [Observer] hears of [Eventually]. That of the
+// AntecedentName returns the name of a [NamedVisit] of [Eventually]. That of the
 // annotation stands for [Fulfill].
 func (a *Annotation) AntecedentName() string { return "eventually(" + a.StateName() + ")" }
 
@@ -182,15 +179,15 @@ func (e Ending) String() string { return eventuallyBins[e].Name }
 
 // Ended counts an obligation for the monitor, which has seen it take some time. If it was met, and is
 // the nearest miss so far, Ended returns the visit for that: only the monitor knows on which machine it was.
-func (Run) Ended(id ID, how Ending, took time.Duration) (nearMiss Visit, ok bool) {
+func (Run) Ended(id ID, how Ending, took time.Duration) (nearMiss NamedVisit, ok bool) {
 	hitBin(propertyBin[id] + uint32(how))
 	if how != Met {
-		return Visit{}, false
+		return NamedVisit{}, false
 	}
 	a, i := describe(id), slots.find(id, nearKey)
 	distance := percentLeft(took, a.Within)
 	if i < 0 || farthest-distance < atomic.LoadUint64(&slots.value[i]) {
-		return Visit{}, false
+		return NamedVisit{}, false
 	}
 	aside(func() { near(id, distance) }) // which takes a lock if there is a timeline
 	return nearVisit(&a, atomic.LoadUint64(&slots.value[i])), !a.Observe

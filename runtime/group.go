@@ -4,6 +4,7 @@ package ijon
 
 import (
 	"fmt"
+	"iter"
 	"sync"
 	"unsafe"
 )
@@ -25,7 +26,7 @@ type Group struct {
 	trans    []transitions
 	seqs     []sequence
 
-	// For an observer:
+	// For listeners:
 	collected []uint32 // the bins that the latest sample has hit
 	copies    sampleCopies
 }
@@ -88,15 +89,10 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 		panic(fmt.Sprintf("ijon: sample of group %s has %d bins, and the group %d points", g.spec.Name, len(bins), len(g.points)))
 	}
 	key := g.key(bins)
-	if reported.to != nil {
-		g.reportPoints(bins)
-	}
 	bad := noBin
 	switch {
-	case observer.Visit != nil && g.withinBudget(key) || observer.Sample != nil && len(g.meetings) > 0:
-		g.sampleObserved(key, by, object, events, bins)
-	case on && listener != nil:
-		bad = g.sampleListened(key, by, object, events, bins)
+	case (wants(VisitBin) || wanted.samples && len(g.meetings) > 0) && !inStringMethod.Load():
+		bad = g.sampleAndVisit(key, by, object, events, bins)
 	case on:
 		g.mu.Lock()
 		bad = g.count(key, bins)
@@ -129,18 +125,29 @@ func (g *Group) key(bins []int) (key uint64) {
 	return key
 }
 
-// hit counts the bins of a sample that do not depend on other samples, and
-// returns the first Never one of them.
+// binsOf yields the bins of a sample that do not depend on other samples: those of its points, and then those of
+// their crosses.
+func (g *Group) binsOf(bins []int) iter.Seq[binRef] {
+	return func(yield func(binRef) bool) {
+		for i, p := range g.points {
+			if c := p[bins[i]+beforeBins]; c != noBin && !yield(c) {
+				return
+			}
+		}
+		for i := range g.crosses {
+			x := &g.crosses[i]
+			if at := place(x.axes, bins); at != absent && x.bins[at] != noBin && !yield(x.bins[at]) {
+				return
+			}
+		}
+	}
+}
+
+// hit counts the bins of [Group.binsOf], and returns the first Never one of them.
 func (g *Group) hit(bins []int) binRef {
 	bad := noBin
-	for i, p := range g.points {
-		bad = hitRef(p[bins[i]+beforeBins], bad)
-	}
-	for i := range g.crosses {
-		x := &g.crosses[i]
-		if at := place(x.axes, bins); at != absent {
-			bad = hitRef(x.bins[at], bad)
-		}
+	for c := range g.binsOf(bins) {
+		bad = hitRef(c, bad)
 	}
 	return bad
 }

@@ -27,7 +27,7 @@ func HashAny(h uint64, v interface{}) uint64 {
 }
 
 func noteAny(h, out uint64, v reflect.Value) {
-	asideUnlessObserved(func() { takeNote(h, out, show(v, out)) })
+	asideUnlessHeard(func() { takeNote(h, out, show(v, out)) })
 }
 
 // show is a value for the timeline, without calling its methods.

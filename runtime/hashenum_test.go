@@ -25,7 +25,7 @@ func TestHashEnum(t *testing.T) {
 	if got, want := valuesOf(h), "a, Leader (1), 7"; got != want {
 		t.Errorf("the timeline has %q, want %q", got, want)
 	}
-	if got, want := plainValuesOf(h), "a, 1, 7"; got != want {
+	if got, want := hashedOf(h).plain, "a, 1, 7"; got != want {
 		t.Errorf("a scenario has %q, want %q", got, want)
 	}
 }

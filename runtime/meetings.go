@@ -3,6 +3,7 @@
 package ijon
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
@@ -28,7 +29,7 @@ type processSample struct {
 
 // Add crosses a sample with the latest one of each instance in the other processes. It counts
 // the bins and returns them as visits. The violation is not nil if one must never be hit.
-func (x *Meetings) Add(process int, s Sample) ([]Visit, *Violation) {
+func (x *Meetings) Add(process int, s Sample) ([]NamedVisit, *Violation) {
 	g := program.group(s.Group)
 	if g == nil || len(s.Bins) != len(g.points) {
 		return nil, nil // only the other process has declared it
@@ -49,8 +50,12 @@ func (x *Meetings) Add(process int, s Sample) ([]Visit, *Violation) {
 	if !known {
 		x.latest = append(x.latest, processSample{process, s})
 	}
-	var visits []Visit
-	visitBins(hit, s.By, func(v Visit) { visits = append(visits, v) })
+	var visits []NamedVisit
+	for _, bin := range hit {
+		if v, counts := program.visitOf(bin, s.By); counts {
+			visits = append(visits, v)
+		}
+	}
 	if bad != noBin {
 		return visits, violationOf(bad)
 	}
@@ -59,13 +64,7 @@ func (x *Meetings) Add(process int, s Sample) ([]Visit, *Violation) {
 
 // Remove forgets the instances of a process that has ended.
 func (x *Meetings) Remove(process int) {
-	left := x.latest[:0]
-	for _, s := range x.latest {
-		if s.process != process {
-			left = append(left, s)
-		}
-	}
-	x.latest = left
+	x.latest = slices.DeleteFunc(x.latest, func(s processSample) bool { return s.process == process })
 }
 
 // meet counts the crosses of one instance as a and another as b.

@@ -26,7 +26,7 @@ const nearKey = 0x6e6561726d697373
 // farthest is more than any distance. The slot holds what a distance lacks to it.
 const farthest = 1 << 32
 
-// NearName returns the name under which an [Observer] hears of the near misses of the
+// NearName returns the name of a [NamedVisit] of the near misses of the
 // annotation, or "" if it has none or only observes.
 func (a *Annotation) NearName() string {
 	if !a.Verb.hasNearMisses() || a.Observe {
@@ -100,21 +100,21 @@ func near(id ID, distance uint64) {
 }
 
 // reportNear reports the new record of a near miss. A hit is reported as such.
-func reportNear(a *Annotation, ord uint64) {
+func reportNear(id ID, a *Annotation, ord uint64) {
 	distance := farthest + 1 - ord
 	if distance == 0 {
 		return
 	}
-	if tracing() {
+	if Tracing() {
 		tracef("    ijon near %s: %d", a.Name, distance)
 	}
-	if observer.Visit != nil && !a.Observe && a.Verb != VerbEventually { // see Run.Ended
-		observer.Visit(nearVisit(a, ord))
+	if !a.Observe && a.Verb != VerbEventually { // see Run.Ended
+		visit(VisitNearMiss, id, 0, ord)
 	}
 }
 
-func nearVisit(a *Annotation, ord uint64) Visit {
-	return Visit{Name: a.NearName(), Value: strconv.FormatUint(farthest+1-ord, 10), Holds: true, Rank: ord}
+func nearVisit(a *Annotation, ord uint64) NamedVisit {
+	return NamedVisit{Name: a.NearName(), Value: strconv.FormatUint(farthest+1-ord, 10), Holds: true, Rank: ord}
 }
 
 // The keys of two instances of an agree annotation: its latest value and key, and the number

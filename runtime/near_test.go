@@ -104,8 +104,7 @@ func BenchmarkAlwaysNear(b *testing.B) {
 func BenchmarkPlace(b *testing.B) {
 	id := Declare(VerbPlace, "bench")
 	enabled(b)
-	Run{}.Observe(Observer{Visit: func(Visit) {}})
-	defer Run{}.Observe(Observer{})
+	observe(b, namedListener(func(NamedVisit) {}))
 	for i := 0; i < b.N; i++ {
 		Place(id)
 	}

@@ -114,7 +114,7 @@ func Bits(id ID, by uint64, v uint64) {
 // the value of each other set at the same event.
 func Set(id ID, hash uint64) {
 	if on {
-		visitValue(id, 0, hash)
+		visit(VisitValue, id, 0, hash)
 		reach(id, false)
 		hold(id, inContext(hash))
 	}
@@ -124,7 +124,7 @@ func Set(id ID, hash uint64) {
 // so it forms no pairs.
 func SetTuple(id ID, hash uint64) {
 	if on {
-		visitValue(id, 0, hash)
+		visit(VisitValue, id, 0, hash)
 		reach(id, false)
 		situation(id, inContext(hash))
 	}
@@ -134,7 +134,7 @@ func SetTuple(id ID, hash uint64) {
 func SetBy(id ID, by, hash uint64) {
 	if on {
 		touch(id, keyed(hash, by))
-		visitValue(id, by, hash)
+		visit(VisitValue, id, by, hash)
 	}
 }
 
@@ -142,7 +142,7 @@ func SetBy(id ID, by, hash uint64) {
 func Inc(id ID, hash uint64) {
 	if on {
 		count(id, inContext(hash))
-		visitValue(id, 0, hash)
+		visit(VisitValue, id, 0, hash)
 	}
 }
 
@@ -150,7 +150,7 @@ func Inc(id ID, hash uint64) {
 func IncBy(id ID, by, hash uint64) {
 	if on {
 		count(id, keyed(hash, by))
-		visitValue(id, by, hash)
+		visit(VisitValue, id, by, hash)
 	}
 }
 
@@ -169,7 +169,7 @@ func Until(id ID, by uint64, ok bool) {
 	if on && ok {
 		retire(id, by)
 	}
-	if on && observer.Visit != nil {
+	if on && wants(VisitRecord) {
 		visitRecord(id, by)
 	}
 }
@@ -219,7 +219,7 @@ func SometimesGap(id ID, ok bool, gap uint64) {
 	Sometimes(id, ok)
 	if on {
 		raise(id, 0, ^gap)
-		if observer.Visit != nil && !ok {
+		if wants(VisitNearMiss) && !ok {
 			near(id, margin(gap, 0))
 		}
 	}

@@ -2,13 +2,13 @@
 
 package ijon
 
-// Place reports a visit of a failpoint. A place has no bins and gives no feedback: only an
-// [Observer] hears of it, and may inject a fault there.
+// Place reports a visit of a failpoint. A place has no bins and gives no feedback: only a
+// [Listener] hears of it, and may inject a fault there.
 func Place(id ID) {
 	if raceEnabled {
 		defer Hide()()
 	}
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 }
 
 // annotated reports whether the rewriter has injected more than places.

@@ -123,14 +123,14 @@ func (r *registry) find(bin uint32) (*Item, *Bin) {
 	return item, &item.Bins[int(bin)-item.First]
 }
 
-// visitOf returns the visit of a bin, without an instance. A bin that is just for information does not count.
-func (r *registry) visitOf(bin uint32) (v Visit, counts bool) {
+// visitOf returns the visit of a bin by an instance. A bin that is just for information does not count.
+func (r *registry) visitOf(bin uint32, by uint64) (v NamedVisit, counts bool) {
 	r.Lock()
 	defer r.Unlock()
 	owner := r.owner[bin]
 	item := &r.items[owner]
 	info := &item.Bins[int(bin)-item.First]
-	return Visit{Name: r.titles[owner], Value: info.Name, Holds: item.Kind == "point"}, info.Kind != Info
+	return NamedVisit{Name: r.titles[owner], Value: info.Name, By: by, Holds: item.Kind == "point"}, info.Kind != Info
 }
 
 // allGroups returns the groups so far, for use without the lock.

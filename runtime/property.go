@@ -69,14 +69,14 @@ func reach(place ID, named bool) {
 
 // happened counts a property that is evaluated only when it is true.
 func happened(id ID) {
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 	event := Event
 	if onlyObserves(id) {
 		event = peekEvent // the run has to be the same as without the annotation
 	} else {
 		reach(id, true)
 	}
-	if hitBinIn(propertyBin[id], event) && tracing() {
+	if hitBinIn(propertyBin[id], event) && Tracing() {
 		traceHit(id)
 	}
 }
@@ -119,8 +119,8 @@ func decided(id ID, ok bool) {
 
 // wasTrue counts a property that is true.
 func wasTrue(id ID) {
-	if bin := propertyBin[id]; !hitAgain(bin) && hitBin(bin) && tracing() {
+	if bin := propertyBin[id]; !hitAgain(bin) && hitBin(bin) && Tracing() {
 		traceHit(id)
 	}
-	visit(id)
+	visit(VisitPlace, id, 0, 0)
 }

@@ -110,13 +110,27 @@ type SiteCounters struct {
 	Counts [MaxSites]uint8 // of visits, up to 255
 	Heard  [MaxSites]bool  // the observer hears of it
 
-	// These two come from [Observer.Credit].
+	// These two come from [SiteObserver.Credit].
 	Requests [MaxSites]uint16 // the latest request, other than 0, that has visited it
 	Marks    [MaxSites]uint8  // bits that the simulator defines
 }
 
 // siteCounters is nil outside of a simulator.
 var siteCounters *SiteCounters
+
+// A SiteObserver hears of sites, which are far more frequent than annotations. Its functions may be nil.
+type SiteObserver struct {
+	Site func(site int) // is called for those that are heard; see [SiteCounters]
+
+	// Credit is called at each visit of a site, and must neither block nor grow the stack. It returns
+	// the request for which the goroutine works, or 0, and the marks that the site gets.
+	Credit func(site int) (request uint16, marks uint8)
+}
+
+var observer SiteObserver
+
+// ObserveSites sets the observer. Call it between runs.
+func (Run) ObserveSites(o SiteObserver) { observer = o }
 
 // Reach reports a visit of a site. It takes no simulated time.
 //

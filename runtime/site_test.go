@@ -12,8 +12,8 @@ func withSites(t testing.TB, hear func(site int)) *SiteCounters {
 	l := new(SiteCounters)
 	l.Heard[1] = true
 	Run{}.Simulate(&World{Sites: l})
-	Run{}.Observe(Observer{Site: hear})
-	t.Cleanup(func() { Run{}.Simulate(nil); Run{}.Observe(Observer{}) })
+	Run{}.ObserveSites(SiteObserver{Site: hear})
+	t.Cleanup(func() { Run{}.Simulate(nil); Run{}.ObserveSites(SiteObserver{}) })
 	return l
 }
 
@@ -34,7 +34,7 @@ func TestReachCredits(t *testing.T) {
 	l := withSites(t, nil)
 	for i, request := range []uint16{3, 7, 0} {
 		request, mark := request, uint8(1)<<uint(i)
-		Run{}.Observe(Observer{Credit: func(int) (uint16, uint8) { return request, mark }})
+		Run{}.ObserveSites(SiteObserver{Credit: func(int) (uint16, uint8) { return request, mark }})
 		Reach(2)
 	}
 	if l.Requests[2] != 7 || l.Marks[2] != 0b111 {
@@ -68,7 +68,7 @@ func BenchmarkReach(b *testing.B) {
 
 func BenchmarkReachCredited(b *testing.B) {
 	withSites(b, nil)
-	Run{}.Observe(Observer{Site: func(int) {}, Credit: func(int) (uint16, uint8) { return 1, 1 }})
+	Run{}.ObserveSites(SiteObserver{Site: func(int) {}, Credit: func(int) (uint16, uint8) { return 1, 1 }})
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		Reach(0)

@@ -17,7 +17,7 @@ type slotMap struct {
 	value   [numSlots]uint64
 	event   [numSlots]uint32 // in which it got its value
 	retired [numSlots]uint32 // whether until was true
-	unseen  [numSlots]bool   // the observer has yet to hear of the value
+	unseen  [numSlots]bool   // the listeners have yet to hear of the value
 	touched list             // slots with a value
 }
 
@@ -141,28 +141,25 @@ func raise(id ID, by, ord uint64) {
 		if old == 0 {
 			slots.touched.add(uint64(i))
 		}
-		if tracing() || observer.Visit != nil || listener != nil && by != nearKey {
+		if Tracing() || wants(VisitNearMiss) || wants(VisitRecord) && by != nearKey {
 			reportRecord(i, id, by, ord)
 		}
 		return
 	}
 }
 
-// reportRecord tells the timeline and the observer of a better value. Of a property, the
-// observer hears only near misses, so that its name stands for the property being true.
+// reportRecord tells the timeline and the listeners of a better value. Of a property, they
+// hear only near misses, so that its name stands for the property being true.
 func reportRecord(slot int, id ID, by, ord uint64) {
 	a := describe(id)
 	if a.Verb.hasNearMisses() && by == nearKey {
-		reportNear(&a, ord)
+		reportNear(id, &a, ord)
 		return
 	}
-	if tracing() {
+	if Tracing() {
 		traceSlot(id, by, ord)
 	}
-	if a.Verb.hasNearMisses() {
-		return
-	}
-	if tell(id, ord); observer.Visit == nil {
+	if a.Verb.hasNearMisses() || !wants(VisitRecord) {
 		return
 	}
 	// A fault at the visit may end the process, so the condition of until is evaluated first.
@@ -171,15 +168,14 @@ func reportRecord(slot int, id ID, by, ord uint64) {
 	}
 }
 
-// visitRecord tells the observer of the value of (id, by), unless it has heard of that.
+// visitRecord tells the listeners of the value of (id, by), unless they have heard of that.
 func visitRecord(id ID, by uint64) {
 	i := slots.find(id, by)
 	if i < 0 || !slots.unseen[i] {
 		return
 	}
 	slots.unseen[i] = false
-	ord := atomic.LoadUint64(&slots.value[i])
-	visitWith(id, Visit{Value: describe(id).Format(ord), By: by, Holds: true, Rank: ord, Retired: atomic.LoadUint32(&slots.retired[i]) == 1})
+	visit(VisitRecord, id, by, atomic.LoadUint64(&slots.value[i]))
 }
 
 // retire marks the slot of (id, by), if it has a value.

@@ -78,14 +78,14 @@ func State(group ID, by, hash uint64) {
 			action = atomic.LoadUint64(&insts.action[g])
 		}
 	}
-	if tracing() {
+	if Tracing() {
 		noteOfGroup(group, hash, false)
 	}
 	step := HashUint(HashUint(now, before), action)
-	if touch(group, step) && tracing() {
+	if touch(group, step) && Tracing() {
 		traceState(group, before, now, action)
 	}
-	visitValue(group, by, hash)
+	visit(VisitValue, group, by, hash)
 }
 
 // Action names the operation that is being applied to all instances of a
@@ -100,7 +100,7 @@ func ActionBy(group ID, by, hash uint64) {
 	if i := insts.find(group, by); i >= 0 {
 		atomic.StoreUint64(&insts.action[i], some(hash))
 	}
-	if tracing() {
+	if Tracing() {
 		noteOfGroup(group, hash, true)
 	}
 }

@@ -102,27 +102,10 @@ func (g *Group) settle() {
 			g.tally.bins[k] = int(key%n) - beforeBins
 			key /= n
 		}
-		g.add(g.tally.bins, u.more)
-		u.more = 0
-	}
-}
-
-// add hits the bins of a tuple that has been hit before n times more.
-func (g *Group) add(bins []int, n uint64) {
-	for i, p := range g.points {
-		addHits(p[bins[i]+beforeBins], n)
-	}
-	for i := range g.crosses {
-		x := &g.crosses[i]
-		if at := place(x.axes, bins); at != absent {
-			addHits(x.bins[at], n)
+		for c := range g.binsOf(g.tally.bins) {
+			atomic.AddUint64(&hits[c&^neverBin], u.more)
 		}
-	}
-}
-
-func addHits(c binRef, n uint64) {
-	if c != noBin {
-		atomic.AddUint64(&hits[c&^neverBin], n)
+		u.more = 0
 	}
 }
 

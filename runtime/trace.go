@@ -16,7 +16,7 @@ var trace func(line string)
 // without a newline: what the harness logs, and under it, indented, the
 // annotations that fired. A nil f ends it. Call it between runs.
 func Trace(f func(line string)) {
-	trace, noting = f, f != nil || observer.Values
+	trace, noting = f, f != nil || wanted.texts
 	notes.text = nil
 }
 
@@ -45,7 +45,7 @@ func hashedText(text string) hashed { return hashed{plain: text, last: text} }
 const maxNotes = 1 << 16
 
 // note remembers that out is the hash h with v folded in.
-func note(h, out uint64, v interface{}) { asideUnlessObserved(func() { takeNote(h, out, v) }) }
+func note(h, out uint64, v interface{}) { asideUnlessHeard(func() { takeNote(h, out, v) }) }
 
 func takeNote(h, out uint64, v interface{}) {
 	notes.Lock()
@@ -79,12 +79,12 @@ func noteName(hash uint64, name string) {
 
 // noteKey remembers that out is the hash of a tuple for a key.
 func noteKey(hash, out, by uint64) {
-	asideUnlessObserved(func() { noteAround(hash, out, "["+keyText(by)+"] ", "") })
+	asideUnlessHeard(func() { noteAround(hash, out, "["+keyText(by)+"] ", "") })
 }
 
 // noteContext remembers that out is the hash of a tuple in a context.
 func noteContext(hash, out, context uint64) {
-	asideUnlessObserved(func() { noteAround(hash, out, "", fmt.Sprintf(" in context #%04x", uint16(context))) })
+	asideUnlessHeard(func() { noteAround(hash, out, "", fmt.Sprintf(" in context #%04x", uint16(context))) })
 }
 
 // noteOfGroup remembers a tuple for the later lines of a group.
@@ -111,8 +111,7 @@ func hashedOf(hash uint64) hashed {
 	return hashedText(fmt.Sprintf("#%04x", uint16(hash)))
 }
 
-func valuesOf(hash uint64) string      { return hashedOf(hash).String() }
-func plainValuesOf(hash uint64) string { return hashedOf(hash).plain }
+func valuesOf(hash uint64) string { return hashedOf(hash).String() }
 
 func namedValuesOf(hash uint64) (named string) {
 	aside(func() { named = hashedOf(hash).named })
@@ -176,8 +175,6 @@ func takeShown() string {
 // Tracing reports whether [Logf] has any effect, so that a harness can skip
 // formatting.
 func Tracing() bool { return trace != nil }
-
-func tracing() bool { return trace != nil }
 
 // Logf adds a line to the timeline. In a run of nodes it is only text. For a harness with its own events,
 // ijongo explain draws these forms as machines and messages:

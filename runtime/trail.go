@@ -185,3 +185,41 @@ func bitOf(v bool) uint64 {
 	}
 	return 0
 }
+
+// ValueNames returns the tuple that has just been hashed, as a scenario writes it: with the numbers of its
+// enumerations, and with their names. It leaves no trace in the run.
+func (Run) ValueNames(hash uint64) (plain, named string) {
+	tuple := operandsOf(hash)
+	if len(tuple) == 0 {
+		text := tupleText(hash, nil)
+		return text, text
+	}
+	before := append([]byte(nil), Counters()...)
+	defer copy(Counters(), before)
+	var numbers, names []string
+	for i := range tuple {
+		o := &tuple[i]
+		number := o.word()
+		name := ""
+		if o.enum {
+			aside(func() { name = nameOf(o.typ, o.bits) })
+		}
+		if name == "" {
+			name = number
+		}
+		numbers = append(numbers, number)
+		names = append(names, name)
+	}
+	return strings.Join(numbers, ", "), strings.Join(names, ", ")
+}
+
+// word returns the operand without the name of an enumeration, and a short string without quotes.
+func (o *operand) word() string {
+	switch {
+	case o.boxed:
+		return o.String()
+	case o.kind == reflect.String && o.bits > 0 && !o.truncated():
+		return string(o.text[:o.bits])
+	}
+	return o.plain()
+}

@@ -65,7 +65,7 @@ func touch(id ID, hash uint64) bool {
 }
 
 func situation(id ID, hash uint64) {
-	if touch(id, hash) && tracing() {
+	if touch(id, hash) && Tracing() {
 		traceSet(id, hash)
 	}
 }
@@ -74,7 +74,7 @@ func count(id ID, hash uint64) {
 	c := valueOf(id, hash)
 	if atomic.AddUint32(&values.count[c], 1) == 1 {
 		values.touched.add(pack(c, id, Event()))
-		if tracing() {
+		if Tracing() {
 			traceSet(id, hash)
 		}
 	}

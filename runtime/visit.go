@@ -2,207 +2,143 @@
 
 package ijon
 
-// A Visit is the program passing an annotation, or hitting a bin of a group.
+import "slices"
+
+// This file is the one way by which visits leave the annotations while a run goes on. (What a run has touched in all
+// is read after it, with Run.Touched.) For example, this prints each value of a set, inc or state as it comes:
+//
+//	l := &Listener{Kinds: VisitValue, Tuples: true, Visit: func(v Visit) {
+//		_, text := Run{}.ValueNames(v.Value)
+//		fmt.Println(Annotations()[v.ID].Name, "=", text)
+//	}}
+//	Run{}.Listen(l)
+//	defer Run{}.Unlisten(l)
+
+// A Visit says that the program has passed an annotation, or has hit a bin of a group. It has numbers, because texts
+// would cost more than most events of a run. [Visit.Named] returns the texts.
 type Visit struct {
-	Name  string // of the annotation, or the [Item.Title]; see [Annotation.StateName]
-	Value string // a bin, a value or a new record; "" if the annotation has none
-	By    uint64 // the instance
-	Holds bool   // the instance has the value until its next visit with this name
-
-	// Named is Value with the names of its enums in place of their numbers, if it has any. See [Observer].
-	Named string
-
-	// Rank orders the records of max and its like: a better one has a higher rank. It is 0 for other visits.
-	Rank uint64
-	// Retired says of a record that the condition of [Until] has been true for its instance.
-	Retired bool
+	Kind  VisitKind
+	ID    ID     // the annotation; for a bin, [FirstItem] plus the index of its item
+	By    uint64 // the key of the clause by, or the instance of a group; 0 if there is none
+	Value uint64 // see VisitKind
 }
 
-// An Observer hears of each visit. It is for a simulator that injects faults at protocol
-// states, and that runs one goroutine at a time. Its functions are called with no lock
-// of this package held, and may block.
-type Observer struct {
-	Visit  func(Visit)
-	Sample func(Sample) // of groups that cross two instances; see [Meetings]
-	Site   func(int)    // of those that are heard; see [SiteCounters]
+// A VisitKind says what a visit reports, and what its Value is. The kinds are bits, so that they form sets.
+type VisitKind uint16
 
-	// Credit is called at each visit of a site, and must neither block nor grow the stack. It returns
-	// the request for which the goroutine works, or 0, and the marks that the site gets.
-	Credit func(site int) (request uint16, marks uint8)
+// The kinds of visit.
+const (
+	VisitPlace      VisitKind = 1 << iota // a cover, failpoint or fulfill, a true condition, or a buggify that fires
+	VisitValue                            // a set, inc or state; Value is the hash of its tuple
+	VisitRecord                           // a max or its like has improved; Value is the rank, and higher is better
+	VisitBin                              // a bin of a group; Value is its number in the program
+	VisitNeverBin                         // likewise, for a bin of a point or cross whose hit violates a check
+	VisitAgreement                        // an agree that holds; Value is the hash of its tuple
+	VisitNearMiss                         // a property is closer than ever to changing; Value is the rank
+	VisitAntecedent                       // an eventually has opened an obligation
+	VisitModifier                         // an action, ctx or xor; Value is the hash of its tuple
+)
 
-	// Values makes the values of set, inc and state known as text, which is slow.
-	Values bool
-	// Names, with Values, calls the String methods of enums for [Visit.Named].
-	Names bool
+// A Listener hears of visits in the order in which they happen. It is called by the goroutine that makes the visit,
+// with no lock of this package held, and may block. It does not hear of the annotations in a String method that this
+// package calls.
+//
+// Only a program that runs one goroutine at a time, as a simulator does, may listen to bins or records.
+type Listener struct {
+	Kinds VisitKind // those for which Visit is called
+	Visit func(Visit)
 
-	// Period, unless it is nil or points to 0, limits the visits of guessed groups. Their budget is renewed
-	// whenever the number changes.
+	// Hashes become texts only if some listener has asked for that in advance.
+	Tuples    bool // for [Run.ValueNames], during the visit; this is cheap
+	Texts     bool // for [Visit.Named]; this is slow
+	EnumNames bool // with Texts: for [NamedVisit.Named]
+
+	// Serial promises that one goroutine runs at a time, so that counting needs no atomic operations.
+	Serial bool
+	// EndsProcess says that Visit may not return. A sample that hits a never bin then fails the run first.
+	EndsProcess bool
+
+	// The remaining fields are about groups, and may be nil.
+
+	// Sample gets each sample of a group that crosses two instances, before its visits. See [Meetings].
+	Sample func(Sample)
+	// IsRepeat can spare the listener the points of a sample, and their crosses. It gets the number of the group, and
+	// a number that is equal for equal points and never 0. Transitions and sequences are visited in any case.
+	IsRepeat func(group int, points uint64) bool
+	// Period, unless it points to 0, limits the visits of guessed groups. Their budget is renewed when it changes.
 	Period *int
 }
 
-var observer Observer
+// maxListeners is small and fixed, because an allocation would change the addresses in a simulated run.
+const maxListeners = 4
 
-// Observe sets the observer. Call it between runs.
-func (Run) Observe(o Observer) {
-	observer, budgets = o, [len(budgets)]budget{}
-	noting = trace != nil || o.Values
+// listeners has those that listen, in the order in which they began, and then nil.
+var listeners [maxListeners]*Listener
+
+// wanted is what any of the listeners wants. An annotation tests it, and is done if nobody wants its visit.
+var wanted struct {
+	kinds                             VisitKind
+	texts, enumNames, serial, samples bool
 }
 
-// StateName returns the name of the annotation in a [Visit]. The places that a search is
-// aimed at have no name of their own, and go by their key.
-func (a *Annotation) StateName() string {
-	if a.Goal == ChangeGoal {
-		return a.Key
+// Listen makes l hear of visits, after those that listen already. If l is among those, it keeps its place, and any
+// change of its fields takes effect. Call Listen between runs, or while no other goroutine runs.
+func (Run) Listen(l *Listener) {
+	i := slices.IndexFunc(listeners[:], func(other *Listener) bool { return other == l || other == nil })
+	if i < 0 {
+		panic("ijon: too many listeners (raise maxListeners)")
 	}
-	return a.Name
+	listeners[i] = l
+	if l.Period != nil {
+		clear(budgets[:])
+	}
+	updateWanted()
 }
 
-func visit(id ID) {
-	tell(id, 0)
-	if observer.Visit != nil {
-		visitWith(id, Visit{})
+// Unlisten undoes [Run.Listen]. It does nothing if l does not listen.
+func (Run) Unlisten(l *Listener) {
+	_ = slices.DeleteFunc(listeners[:], func(other *Listener) bool { return other == l }) // which fills up with nil
+	updateWanted()
+}
+
+func updateWanted() {
+	w := &wanted
+	w.kinds, w.texts, w.enumNames, w.serial, w.samples, trail.on = 0, false, false, false, false, false
+	for _, l := range listeners {
+		if l == nil {
+			break
+		}
+		w.kinds |= l.Kinds
+		w.texts = w.texts || l.Texts
+		w.enumNames = w.enumNames || l.EnumNames
+		w.serial = w.serial || l.Serial
+		w.samples = w.samples || l.Sample != nil
+		trail.on = trail.on || l.Tuples
+	}
+	noting = trace != nil || w.texts
+}
+
+// wants reports whether anybody listens to one of the kinds.
+func wants(kinds VisitKind) bool { return wanted.kinds&kinds != 0 }
+
+// visit reports a visit. The compiler inlines it, so that an annotation to which nobody listens makes no call.
+func visit(kind VisitKind, id ID, by, value uint64) {
+	if wanted.kinds&kind != 0 {
+		emit(Visit{kind, id, by, value})
 	}
 }
 
-func visitValue(id ID, by, hash uint64) {
-	if trail.on || listener != nil || observer.Visit != nil || reported.to != nil {
-		visitHash(id, by, hash)
-	}
-}
-
-func visitHash(id ID, by, hash uint64) {
-	if trail.on {
-		listValue(id, hash, "")
-	}
-	tell(id, hash)
-	if reported.to != nil {
-		reportValue(id, hash)
-	}
-	if observer.Visit == nil {
+// emit passes the visit to the listeners that want it.
+func emit(v Visit) {
+	if inStringMethod.Load() {
 		return
 	}
-	if observer.Values && describe(id).Goal != ChangeGoal {
-		v := Visit{By: by, Holds: true}
-		if observer.Names { // first: another goroutine may run before the next note is read
-			v.Named = namedValuesOf(hash)
+	for _, l := range &listeners {
+		if l == nil {
+			break
 		}
-		v.Value = plainValuesOf(hash)
-		visitWith(id, v)
-	} else {
-		visitWith(id, Visit{By: by})
-	}
-}
-
-func visitWith(id ID, v Visit) {
-	a := describe(id)
-	v.Name = a.StateName()
-	observer.Visit(v)
-}
-
-// samplesPerPeriod is how often in a period the observer hears that a guessed group repeats a value, and how
-// often that it changes to the value. Nobody has chosen its place, which may be in a hot loop.
-const samplesPerPeriod = 32
-
-// budgets are those of the injected groups. They are outside the heap, so that they move no object.
-var budgets [8]budget
-
-type budget struct {
-	period           int
-	latest           uint64    // the key of the latest sample
-	repeats, changes [64]uint8 // by key
-}
-
-// withinBudget counts a sample, and reports whether the observer is to hear of it.
-func (g *Group) withinBudget(key uint64) bool {
-	if !injected.Guessed || observer.Period == nil || *observer.Period == 0 {
-		return true
-	}
-	for i, guessed := range program.injected {
-		if guessed == g && i < len(budgets) {
-			return budgets[i].spend(key, *observer.Period)
+		if l.Kinds&v.Kind != 0 {
+			l.Visit(v)
 		}
 	}
-	return true
-}
-
-// spend needs no lock, because a simulator runs one goroutine at a time.
-//
-//go:norace
-func (b *budget) spend(key uint64, period int) bool {
-	if b.period != period {
-		*b = budget{period: period, latest: b.latest}
-	}
-	counts := &b.repeats
-	if key != b.latest {
-		counts, b.latest = &b.changes, key
-	}
-	spent := &counts[key%uint64(len(counts))]
-	if *spent == samplesPerPeriod {
-		return false
-	}
-	*spent++
-	return true
-}
-
-// collected receives each bin that is hit, while it is not nil.
-var collected *[]uint32
-
-// sampleObserved is sample for a program that has an observer.
-func (g *Group) sampleObserved(key, by uint64, object interface{}, events uint64, bins []int) {
-	const usualHits = 64 // more than these do not fit on the stack
-	if g.spec.By == "" {
-		by = 0
-	}
-	meets := observer.Sample != nil && len(g.meetings) > 0
-	g.mu.Lock()
-	g.collected = g.collected[:0]
-	collected = &g.collected
-	bad := g.hit(bins)
-	if g.live.words > 0 {
-		bad = g.sampleInstance(by, object, events, bins, bad)
-	}
-	collected = nil
-	// The observer may block, and another goroutine may sample the group meanwhile.
-	hit := append(make([]uint32, 0, usualHits), g.collected...)
-	var shared []int
-	if meets {
-		shared = g.copies.of(key, bins)
-	}
-	g.mu.Unlock()
-	if bad != noBin {
-		g.fail(bad)
-	}
-	if meets {
-		observer.Sample(Sample{g.identity(), by, shared})
-	}
-	if observer.Visit != nil {
-		visitBins(hit, by, observer.Visit)
-	}
-}
-
-// visitBins calls a function with the visit of each bin that is not just for information.
-func visitBins(bins []uint32, by uint64, visit func(Visit)) {
-	for _, bin := range bins {
-		if v, counts := program.visitOf(bin); counts {
-			v.By = by
-			visit(v)
-		}
-	}
-}
-
-// sampleCopies is a cache of the bins of samples. An observer may keep the bins that it gets, so it needs a copy,
-// but equal samples can share one. The length is a prime, which spreads the keys.
-type sampleCopies [127][]int
-
-// of returns a copy of the bins that never changes.
-func (c *sampleCopies) of(key uint64, bins []int) []int {
-	kept := &c[key%uint64(len(c))]
-	same := len(*kept) == len(bins)
-	for i := 0; same && i < len(bins); i++ {
-		same = (*kept)[i] == bins[i]
-	}
-	if !same {
-		*kept = append([]int(nil), bins...)
-	}
-	return *kept
 }

@@ -5,6 +5,7 @@ package ijon
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 )
 
@@ -22,22 +23,29 @@ var (
 	})
 )
 
-// underObserver returns what an observer hears of a run.
-func underObserver(run func()) (visits []Visit, samples []Sample) {
+// namedListener returns a listener like that of a cluster, which passes the texts of visits to f.
+func namedListener(f func(NamedVisit)) *Listener {
+	return &Listener{Kinds: NamedKinds, EndsProcess: true, Visit: func(v Visit) {
+		if n, ok := v.Named(); ok {
+			f(n)
+		}
+	}}
+}
+
+// underObserver returns what such a listener hears of a run.
+func underObserver(run func()) (visits []NamedVisit, samples []Sample) {
 	Enable()
 	Begin(0)
 	defer End()
-	Run{}.Observe(Observer{
-		Visit:  func(v Visit) { visits = append(visits, v) },
-		Sample: func(s Sample) { samples = append(samples, s) },
-		Values: true,
-	})
-	defer Run{}.Observe(Observer{})
+	l := namedListener(func(v NamedVisit) { visits = append(visits, v) })
+	l.Texts, l.Sample = true, func(s Sample) { samples = append(samples, s) }
+	Run{}.Listen(l)
+	defer Run{}.Unlisten(l)
 	run()
 	return visits, samples
 }
 
-func TestObserverHearsEachVisit(t *testing.T) {
+func TestNamesOfVisits(t *testing.T) {
 	got, _ := underObserver(func() {
 		Cover(visitedCover)
 		Cover(visitedCover)
@@ -48,7 +56,7 @@ func TestObserverHearsEachVisit(t *testing.T) {
 		visitedGroup.Sample(1, 0, 0)
 		visitedGroup.Sample(1, 0, 1)
 	})
-	want := []Visit{
+	want := []NamedVisit{
 		{Name: "visited cover"}, {Name: "visited cover"},
 		{Name: "visited set", Value: "x, true", By: 7, Holds: true},
 		{Name: "visited max", Value: "3", Holds: true, Rank: 4}, {Name: "visited max", Value: "4", Holds: true, Rank: 5},
@@ -116,11 +124,13 @@ func TestMeetingsCrossProcesses(t *testing.T) {
 func guess(t testing.TB, period *int) (heard *int) {
 	heard, before := new(int), program.injected
 	injected.Guessed, program.injected = true, []*Group{visitedGroup}
-	observe(t, Observer{Period: period, Visit: func(v Visit) {
+	l := namedListener(func(v NamedVisit) {
 		if v.Holds {
 			*heard++
 		}
-	}})
+	})
+	l.Period = period
+	observe(t, l)
 	t.Cleanup(func() {
 		injected.Guessed, program.injected = false, before
 	})
@@ -167,20 +177,22 @@ func BenchmarkGuessedSample(b *testing.B) {
 	}
 }
 
-// observe sets an observer for a run that lasts until the end of the test.
-func observe(t testing.TB, o Observer) {
+// observe lets l listen to a run that lasts until the end of the test.
+func observe(t testing.TB, l *Listener) {
 	Enable()
 	Begin(0)
-	Run{}.Observe(o)
+	Run{}.Listen(l)
 	t.Cleanup(func() {
-		Run{}.Observe(Observer{})
+		Run{}.Unlisten(l)
 		End()
 	})
 }
 
 func TestObservedSamplesDoNotAllocate(t *testing.T) {
 	var visits, samples int
-	observe(t, Observer{Visit: func(Visit) { visits++ }, Sample: func(Sample) { samples++ }})
+	l := namedListener(func(NamedVisit) { visits++ })
+	l.Sample = func(Sample) { samples++ }
+	observe(t, l)
 	allocations := testing.AllocsPerRun(10, func() {
 		visitedGroup.Sample(1, 0, 0)
 		visitedGroup.Sample(1, 0, 1)
@@ -193,12 +205,12 @@ func TestObservedSamplesDoNotAllocate(t *testing.T) {
 // While an observer delays a goroutine at one bin, other goroutines sample the same group.
 func TestASampleDuringAVisitLeavesTheOtherVisits(t *testing.T) {
 	var got []string
-	observe(t, Observer{Visit: func(v Visit) {
+	observe(t, namedListener(func(v NamedVisit) {
 		got = append(got, v.Value)
 		if v.Value == "leader" {
 			visitedGroup.Sample(1, 0, 0)
 		}
-	}})
+	}))
 	visitedGroup.Sample(1, 0, 0)
 	visitedGroup.Sample(1, 0, 1)
 	want := []string{"follower", "leader", "follower", "leader=>follower", "follower=>leader"}
@@ -208,9 +220,34 @@ func TestASampleDuringAVisitLeavesTheOtherVisits(t *testing.T) {
 }
 
 func BenchmarkObservedSample(b *testing.B) {
-	observe(b, Observer{Visit: func(Visit) {}, Sample: func(Sample) {}})
+	l := namedListener(func(NamedVisit) {})
+	l.Sample = func(Sample) {}
+	observe(b, l)
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		visitedGroup.Sample(1, 0, i&1)
+	}
+}
+
+// A timeline has only the values that are new in a run. These are all.
+func TestStatesOfVisits(t *testing.T) {
+	id, g := Declare(VerbSet, "mode"), DeclareGroup(nodeSpec("held"))
+	var got []string
+	Trace(func(string) {})
+	observe(t, &Listener{Kinds: NamedKinds, Visit: func(v Visit) {
+		if name, value, ok := v.State(); ok {
+			got = append(got, name+"="+value)
+		}
+	}})
+	defer Trace(nil)
+	observed(t, func() {
+		for _, mode := range []string{"on", "off", "on"} {
+			Set(id, HashString(Hash, mode))
+		}
+		g.Sample(1, 0, 0, Outside)
+		g.Sample(1, 0, 0, NotSampled)
+	})
+	if want := "mode=on mode=off mode=on held.role=follower held.role=follower"; strings.Join(got, " ") != want {
+		t.Errorf("got %q, want %s", got, want)
 	}
 }

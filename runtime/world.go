@@ -7,7 +7,7 @@ package ijon
 type World struct {
 	Seed     func() uint64          // of the run; the same in all its processes
 	Instant  func() uint64          // differs between machines, and between times
-	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
+	Awaits   func(name string) bool // whether a fault waits for a [NamedVisit] of this name
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
 	Aside    func(func())           // calls a function in no simulated time, with no effect on what is drawn
 	Monitor  func(Obligation)       // checks [Eventually] for all processes of the run; may be nil

@@ -60,7 +60,7 @@ type status struct {
 	SetUp time.Duration // when the functions of Setup were done, or 0
 
 	Step      int         // whose cue is awaited, or has come; the script's length after the last
-	Period    int         // for ijon.Observer
+	Period    int         // for ijon.Listener
 	Triggered bool        // the cue was a trigger, and it has come
 	It        int         // the machine of the latest trigger
 	Trigger   abi.Trigger // which that was

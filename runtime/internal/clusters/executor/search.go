@@ -214,7 +214,7 @@ func (c *drawnCluster) Ended(t *feature.Table) {
 			continue
 		}
 		c.best[touch.ID] = max(c.best[touch.ID], touch.Value)
-		t.NoteBest(ijon.Visit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
+		t.NoteBest(ijon.NamedVisit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
 	}
 }
 

@@ -97,7 +97,7 @@ func (t *Table) keepLevels(topic *Topic, keep func(i int) bool) {
 
 // NoteBest takes the best value that an instance has had in a run that is over. If the condition of its
 // until has been true, its records no longer guide. Those of other instances still do.
-func (t *Table) NoteBest(v ijon.Visit) {
+func (t *Table) NoteBest(v ijon.NamedVisit) {
 	topic := t.named[v.Name]
 	if topic == nil || !topic.Ranked {
 		return

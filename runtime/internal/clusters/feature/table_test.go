@@ -34,7 +34,7 @@ type trial struct {
 var shared monitor.Monitor // is too large to make for each run
 
 // play notes the run in a table, and returns the features whose entries are to be stored.
-func (r trial) play(t *Table, visits ...ijon.Visit) []*Feature {
+func (r trial) play(t *Table, visits ...ijon.NamedVisit) []*Feature {
 	t.Begin(nil)
 	shared.Reset()
 	shared.Want(&monitor.Wants{Known: &t.Known})
@@ -48,10 +48,10 @@ func (r trial) play(t *Table, visits ...ijon.Visit) []*Feature {
 	return store
 }
 
-func role(value string) ijon.Visit { return ijon.Visit{Name: "role", Value: value} }
+func role(value string) ijon.NamedVisit { return ijon.NamedVisit{Name: "role", Value: value} }
 
-func step(rank, by uint64) ijon.Visit {
-	return ijon.Visit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank, By: by}
+func step(rank, by uint64) ijon.NamedVisit {
+	return ijon.NamedVisit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank, By: by}
 }
 
 func written(t *Table) (all string) {
@@ -116,7 +116,7 @@ func TestAStateOfTheClientsIsOneOfItsOwn(t *testing.T) {
 func TestFullTablesIgnoreNewStates(t *testing.T) {
 	table := newTable()
 	for run := range monitor.MaxStates / 8 {
-		visits := []ijon.Visit{{Name: "key", Value: strconv.Itoa(run)}}
+		visits := []ijon.NamedVisit{{Name: "key", Value: strconv.Itoa(run)}}
 		for i := range 10 {
 			visits = append(visits, role(strconv.Itoa(10*run+i)))
 		}
@@ -128,7 +128,7 @@ func TestFullTablesIgnoreNewStates(t *testing.T) {
 	}
 
 	// A step that wants any new state may be claimed by such a state.
-	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key("key")}, &ijon.Visit{Name: "key", Value: "late"}, monitor.Moment{})
+	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key("key")}, &ijon.NamedVisit{Name: "key", Value: "late"}, monitor.Moment{})
 	if f, trigger := table.Claimant(&shared, "", Point{}); f.Kind != Plain || trigger.String() != "key = late" {
 		t.Errorf("the claimant is %+v, at %v", f, trigger)
 	}

@@ -67,6 +67,6 @@ func (m *Monitor) SeeSite(t *abi.Trigger, site int, at Moment, inLibrary func() 
 		return
 	}
 	var name [16]byte
-	seen := ijon.Visit{Name: string(appendSiteName(name[:0], site))}
+	seen := ijon.NamedVisit{Name: string(appendSiteName(name[:0], site))}
 	m.Claim(t, &abi.Visit{Name: Key(seen.Name)}, &seen, at)
 }

@@ -23,7 +23,7 @@ const maxStacks = 4096
 
 // diskCall is visit for one of abi.DiskCalls.
 func (r *reporter) diskCall(call int, stack uint64) {
-	seen := ijon.Visit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
+	seen := ijon.NamedVisit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
 	if seen.Value == "" {
 		return
 	}

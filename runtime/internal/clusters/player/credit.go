@@ -8,7 +8,7 @@ import (
 )
 
 // beginCredit makes the simulator note in a control block what this process does for requests. It
-// returns the function Credit of an ijon.Observer.
+// returns the function Credit of an ijon.SiteObserver.
 func beginCredit(b *control.Block) func(site int) (request uint16, marks uint8) {
 	c := abi.Crediting{Credit: &b.Credit, Marks: b.Sites.Marks[:]}
 	must(credit(&c))

@@ -14,6 +14,7 @@ import (
 var history struct {
 	wanted bool
 	latest Invocation
+	visit  ijon.Visit                                  // that is being noted; a closure would be an allocation, which the run notices
 	states [1 + spec.MaxMachines]map[string]*heldState // of the current process of each machine
 }
 
@@ -28,16 +29,27 @@ const mostChanges = 500
 // beginHistory is called in each process of a run.
 func beginHistory(wanted bool) {
 	history.wanted, history.states = wanted, [len(history.states)]map[string]*heldState{}
-	ijon.Run{}.OnValue(nil)
+	ijon.Run{}.Unlisten(&historian)
+	ijon.Run{}.Unlisten(&listener) // it may end the process at a visit, so it has to come second
 	if wanted {
-		ijon.Run{}.OnValue(noteValue)
+		ijon.Run{}.Listen(&historian)
 	}
 }
 
-// noteValue records the value of a state, if that had another. It is called aside.
-func noteValue(name, value string) {
+// historian listens to the states without changing the run.
+var historian = ijon.Listener{Kinds: ijon.VisitValue | ijon.VisitBin | ijon.VisitNeverBin, Visit: func(v ijon.Visit) {
+	if (ijon.Run{}).Race() {
+		defer hide()()
+	}
+	history.visit = v
+	aside(noteValue)
+}}
+
+// noteValue records the value of the state in history.visit, if that had another. It is called aside.
+func noteValue() {
+	name, value, isState := history.visit.State()
 	m, _ := Machine()
-	if m < 0 {
+	if !isState || m < 0 {
 		return
 	}
 	if history.states[m] == nil {

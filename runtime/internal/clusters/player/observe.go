@@ -65,8 +65,9 @@ func observe(oneProcess bool) *reporter {
 	must(last(func() func() {
 		ending = true
 		ijon.Trace(nil)
-		ijon.Run{}.OnValue(nil)
-		ijon.Run{}.Observe(ijon.Observer{})
+		ijon.Run{}.Unlisten(&historian)
+		ijon.Run{}.Unlisten(&listener)
+		ijon.Run{}.ObserveSites(ijon.SiteObserver{})
 		ijon.End()
 		all := control.EncodeFeedback(counters)
 		return func() {

@@ -150,7 +150,7 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 }
 
 // visitFor is reporter.visit for a new record that only the harness sees. Its machine has gone on.
-func (h *Harness) visitFor(m int, at time.Duration, seen ijon.Visit) {
+func (h *Harness) visitFor(m int, at time.Duration, seen ijon.NamedVisit) {
 	t, v := &h.shared.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value), Changed: true}
 	if h.script.Watch.Census && m > 0 {
 		record(abi.Record{Kind: abi.RecordChanged, Machine: uint8(m), At: int64(at)}, seen.Name, seen.Value)

@@ -35,20 +35,27 @@ type visitLog struct {
 // comes more often makes no good trigger.
 const censusCap = 200
 
+// listener passes visits to the reporter of this process.
+var listener ijon.Listener
+
 // watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
 // instances: those of other processes are known to the harness only.
 func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
-	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names, Period: &r.block.Status.Period}
+	listener = ijon.Listener{
+		Texts: plan.Watch.Values || plan.Watch.Census, EnumNames: r.block.Script.Names,
+		Period: &r.block.Status.Period, EndsProcess: true,
+	}
+	var sites ijon.SiteObserver
 	if plan.Watch.Visits || plan.Watch.Census {
-		o.Visit, o.Site = r.visit, r.site
+		listener.Kinds, listener.Visit, sites.Site = ijon.NamedKinds, r.hear, r.site
 	}
 	if r.block.Experiment.Sites {
-		o.Site = r.site
+		sites.Site = r.site
 	}
-	o.Credit = beginCredit(r.block)
+	sites.Credit = beginCredit(r.block)
 	if !oneProcess {
-		o.Sample = r.sample
+		listener.Sample = r.sample
 	}
 	var diskCall func(int, uint64)
 	if r.block.Script.Callers || plan.Watch.Census {
@@ -56,7 +63,8 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	}
 	must(onDiskCalls(diskCall))
 	r.beginTrail()
-	ijon.Run{}.Observe(o)
+	ijon.Run{}.Listen(&listener)
+	ijon.Run{}.ObserveSites(sites)
 	ijon.Run{}.Simulate(worldOf(plan))
 	return r
 }
@@ -81,7 +89,13 @@ func (l *visitLog) change(name, by, value uint64) bool {
 	return !known || old != value
 }
 
-func (r *reporter) visit(seen ijon.Visit) {
+func (r *reporter) hear(v ijon.Visit) {
+	if seen, ok := v.Named(); ok {
+		r.visit(seen)
+	}
+}
+
+func (r *reporter) visit(seen ijon.NamedVisit) {
 	t, v := &r.plan.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value), By: seen.By}
 	m, l := r.log()
 	if m < 0 {
@@ -158,7 +172,7 @@ func (r *reporter) tracked(name uint64) bool {
 
 // count records a visit for a census. Changes are counted apart, as they may be rare where
 // visits are not. A disk call has the hash of its stack.
-func (l *visitLog) count(v *abi.Visit, seen ijon.Visit, stack uint64) {
+func (l *visitLog) count(v *abi.Visit, seen ijon.NamedVisit, stack uint64) {
 	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
 	if v.Changed {
 		key[1], kind = ^key[1], abi.RecordChanged

@@ -91,7 +91,7 @@ func (w *world) call(s *scenario.Step, machine int) {
 	case s.Name == "Repair", s.Name == "Export" && !(b.filled && b.sealed):
 		*failure = "refused"
 	case s.Name == "Export":
-		v.Visit = ijon.Visit{Name: "exported"}
+		v.NamedVisit = ijon.NamedVisit{Name: "exported"}
 		w.expect(v)
 	case s.Name == "Put":
 		b.filled, v.kind, v.site = true, scenario.Func, PutGap

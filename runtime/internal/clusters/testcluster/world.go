@@ -62,7 +62,7 @@ type world struct {
 
 // A visit is that of a state, a site or a rare system call.
 type visit struct {
-	ijon.Visit
+	ijon.NamedVisit
 	kind    scenario.StateKind
 	site    int
 	at      time.Duration
@@ -163,7 +163,7 @@ func (w *world) tick() {
 		return
 	case w.ticks >= w.due:
 		w.record, w.due = w.record+1, math.MaxInt32
-		v.Visit = w.recordVisit()
+		v.NamedVisit = w.recordVisit()
 		w.cluster.Record = max(w.cluster.Record, w.record)
 	case w.ticks%seldom == 0:
 		v.Name = "seldom"
@@ -191,9 +191,9 @@ func (w *world) runningServer() int {
 	return -1
 }
 
-func (w *world) recordVisit() ijon.Visit {
+func (w *world) recordVisit() ijon.NamedVisit {
 	until := w.cluster.Until
-	return ijon.Visit{Name: "step", Value: strconv.Itoa(w.record), Rank: uint64(w.record), Retired: until > 0 && w.record >= until}
+	return ijon.NamedVisit{Name: "step", Value: strconv.Itoa(w.record), Rank: uint64(w.record), Retired: until > 0 && w.record >= until}
 }
 
 // exchangeHeartbeats lets the leader send to all servers that work, and those answer. The next server takes over
@@ -227,8 +227,8 @@ func (w *world) see(v *visit, open bool) bool {
 		}
 	default:
 		keys := abi.Visit{Name: monitor.Key(v.Name), Value: monitor.Key(v.Value)}
-		if w.monitor.See(&keys, &v.Visit, at) && open {
-			w.monitor.Claim(&t, &keys, &v.Visit, at)
+		if w.monitor.See(&keys, &v.NamedVisit, at) && open {
+			w.monitor.Claim(&t, &keys, &v.NamedVisit, at)
 		}
 	}
 	return t.Name != 0

@@ -65,8 +65,7 @@ func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 }
 
 func (w *World) leaveCourse() {
-	ijon.Run{}.Listen(nil)
-	ijon.Run{}.SkipSamples(nil)
+	ijon.Run{}.Unlisten(&w.listener)
 	w.course = nil
 	w.guide = nil
 	w.watch.inCue = false

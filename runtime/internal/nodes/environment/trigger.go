@@ -51,6 +51,14 @@ func (v *visitCount) of(node int, epoch uint64) *int32 {
 	return &v.byNode[node]
 }
 
+// newListener returns what passes the visits of annotations to the world.
+func (w *World) newListener() ijon.Listener {
+	return ijon.Listener{
+		Kinds: ijon.VisitPlace | ijon.VisitAgreement | ijon.VisitValue | ijon.VisitRecord | ijon.VisitBin,
+		Visit: w.onVisit, IsRepeat: w.isRepeat, Tuples: true, Serial: true,
+	}
+}
+
 // listen makes annotations, locks and channels call the world, if the run depends on them.
 func (w *World) listen() {
 	w.watchNext()
@@ -70,8 +78,7 @@ func (w *World) listen() {
 			w.watch.lastState[id] = make([]*states.State, len(w.States.Topics))
 		}
 	}
-	ijon.Run{}.Listen(w.onVisit)
-	ijon.Run{}.SkipSamples(w.isRepeat)
+	ijon.Run{}.Listen(&w.listener)
 }
 
 // watchNext restarts the counts for the next cue. Visits during the actions before that cue count too.
@@ -97,7 +104,7 @@ func (w *World) nextCue() int {
 	return noStep
 }
 
-// A sample is the bins of the points of a covergroup, as [ijon.Run.SkipSamples] reports them.
+// A sample is the bins of the points of a covergroup, as [ijon.Listener.IsRepeat] reports them.
 type sample struct {
 	group int
 	bins  uint64
@@ -121,16 +128,19 @@ func (w *World) isRepeat(group int, bins uint64) bool {
 
 // onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
 // belong to no node.
-func (w *World) onVisit(id ijon.ID, value uint64) {
+func (w *World) onVisit(v ijon.Visit) {
 	p := w.running
-	topic := w.States.TopicOf(id)
+	topic := w.States.TopicOf(v.ID)
 	if p == nil || p.ended || topic == nil {
 		return
 	}
 	if topic.Kind == states.Check && !w.watch.hearsChecks {
 		return
 	}
-	node := p.ID()
+	node, value := p.ID(), v.Value
+	if v.Kind == ijon.VisitAgreement { // a trigger cannot wait for the value of a check
+		value = 0
+	}
 	previous := w.watch.lastState[node][topic.Index]
 	state := previous
 	if previous == nil || previous.Rank != value { // a repeated value needs no lookup

@@ -34,6 +34,7 @@ type World struct {
 	HasConns  bool           // a node has had a TCP connection in any run
 	AsksMild  bool           // the harness has asked whether a run is mild
 	Catalog   tamper.Catalog // the fields that the search has learned for its lies
+	listener  ijon.Listener
 	places
 
 	HasDecoded  bool  // c.Decode has read a message in any run
@@ -122,6 +123,7 @@ func New(h *Harness) *World {
 	w.heapBefore = liveHeap()
 	w.weighAt = weighEvery
 	w.States = states.NewTable()
+	w.listener = w.newListener()
 	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}, w: w}
 	if h.goroutines {
 		w.Scheduler = new(goroutines.Scheduler)

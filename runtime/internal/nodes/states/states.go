@@ -157,7 +157,7 @@ func (t *Table) Named(name string) []*Topic {
 	return short
 }
 
-// TopicOf returns the topic of a visit that [ijon.Run.Listen] reports, or nil.
+// TopicOf returns the topic of an [ijon.Visit], or nil.
 func (t *Table) TopicOf(id ijon.ID) *Topic {
 	list := t.annotations
 	if id >= ijon.FirstItem {
