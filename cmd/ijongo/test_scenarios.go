@@ -127,7 +127,7 @@ func (r *regressions) add(listed *stored.Listing) {
 func (r *regressions) skipFailing(ctx context.Context, a *gotest.Args) (done bool, err error) {
 	r.early = map[stored.Test]format.Replay{}
 	for _, t := range r.tests {
-		if t.Library && !t.IsGoal() {
+		if t.InGoTest && !t.IsGoal() {
 			if r.early[t], err = r.verdict(ctx, t); err != nil {
 				return false, err
 			}
@@ -185,7 +185,7 @@ func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer)
 		return r.replayGoal(ctx, t.File, w)
 	}
 	argv := append(r.withFlags(), "-q", t.File)
-	if !t.Library || len(r.sidecars) == 0 {
+	if !t.InGoTest || len(r.sidecars) == 0 {
 		return runReplay(ctx, argv, w, w)
 	}
 	// The input has to pass in its recorded build too, because the sidecars may lack the check that it has violated.

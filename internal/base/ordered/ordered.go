@@ -39,3 +39,13 @@ func InTurns[V any](lists ...[]V) (all []V) {
 	}
 	return all
 }
+
+// Filter returns the values that keep selects, in a new list.
+func Filter[V any](values []V, keep func(V) bool) (kept []V) {
+	for _, v := range values {
+		if keep(v) {
+			kept = append(kept, v)
+		}
+	}
+	return kept
+}

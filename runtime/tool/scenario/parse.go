@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf16"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
@@ -19,7 +18,7 @@ const magic = "ijongo scenario"
 // Is reports whether text claims to be a scenario: its first line that is not blank or a
 // comment begins with "ijongo scenario".
 func Is(text []byte) bool {
-	if !bytes.Contains(text, []byte("ijongo")) && !isUTF16(text) { // most inputs of a search
+	if !bytes.Contains(text, []byte("ijongo")) { // most inputs of a search
 		return false
 	}
 	for _, s := range splitLines(text) {
@@ -34,18 +33,9 @@ func isUTF16(text []byte) bool {
 	return bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff"))
 }
 
-// splitLines accepts the byte order marks and line endings that editors write.
+// splitLines accepts the byte order mark of UTF-8, and the line endings that editors write.
 func splitLines(text []byte) []string {
-	s := string(text)
-	if isUTF16(text) {
-		low := int(^text[0] & 1)
-		units := make([]uint16, len(text)/2)
-		for i := range units {
-			units[i] = uint16(text[2*i+low]) | uint16(text[2*i+1-low])<<8
-		}
-		s = string(utf16.Decode(units))
-	}
-	s = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(s, "\ufeff"))
+	s := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(string(text), "\ufeff"))
 	return strings.Split(s, "\n")
 }
 
@@ -59,10 +49,13 @@ type parser struct {
 	triggered bool           // there is a machine for "it"
 }
 
-// Parse reads a scenario. The error is an *Error, for the first mistake.
+// Parse reads a scenario in UTF-8. The error is an *Error, for the first mistake.
 func Parse(text []byte) (*Scenario, error) {
 	if len(text) > MaxSize {
 		return nil, Pos{1, 1}.Errorf("%d bytes (a scenario has at most %d)", len(text), MaxSize)
+	}
+	if isUTF16(text) {
+		return nil, Pos{1, 1}.Errorf("the text is UTF-16 (save it as UTF-8)")
 	}
 	p := &parser{s: new(Scenario), seen: map[string]int{}}
 	for i, s := range splitLines(text) {

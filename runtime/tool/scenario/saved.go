@@ -3,6 +3,7 @@
 package scenario
 
 import (
+	"bytes"
 	"cmp"
 	"io"
 	"os"
@@ -53,6 +54,9 @@ func appendSaved(files []File, root, name string) []File {
 		}
 	case info.Mode().IsRegular():
 		text, err = readStart(file)
+	}
+	if isUTF16(text) { // its ASCII is enough to tell whose scenario it is; whoever replays it decodes or refuses it
+		text = bytes.ReplaceAll(bytes.ToValidUTF8(text, nil), []byte{0}, nil)
 	}
 	hasExt := strings.EqualFold(path.Ext(name), Ext) && (err != nil || !info.IsDir())
 	if err == nil && !hasExt && !Is(text) {

@@ -71,7 +71,7 @@ type Scenario struct {
 	// What happened when it was recorded.
 	Expect       string // the key of the failure, or a part of its text
 	Check        string // the name of the check that has failed
-	Cause        string // the moves and settings that the failure needed, in words
+	Cause        string // the kinds of step and the settings that the failure needed, in words
 	Fails, Seeds int    // it failed with Fails of Seeds other seeds
 	Run          uint64 // the hash of the run with Seed; 0 is unknown
 	Go, Tool     string // the versions of Go and ijongo

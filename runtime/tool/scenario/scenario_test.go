@@ -4,9 +4,11 @@ package scenario
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"math/rand"
 	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -100,16 +102,31 @@ func TestVersion1(t *testing.T) {
 	}
 }
 
-func TestFilesAsEditorsSaveThem(t *testing.T) {
-	text := string(fixture(t))
+// Only the ijongo command decodes UTF-16. Plain go test has to refuse such a file, and must not overlook it.
+func TestUTF16IsListedAndRefused(t *testing.T) {
 	var wide []byte
-	for _, u := range utf16.Encode([]rune("\ufeff" + text)) {
+	for _, u := range utf16.Encode([]rune("\ufeffijongo scenario 2\r\ntest FuzzKV\r\n")) {
 		wide = append(wide, byte(u), byte(u>>8))
 	}
+	if _, err := Parse(wide); err == nil || !strings.Contains(err.Error(), "1:1: the text is UTF-16") {
+		t.Errorf("got the error %v, want one about UTF-16", err)
+	}
+
+	pkg := t.TempDir()
+	dir := filepath.Join(pkg, "testdata", "scenarios")
+	if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, "lost.txt"), wide, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	if files := Saved(pkg); len(files) != 1 || files[0].Test != "FuzzKV" {
+		t.Errorf("got %v, want one scenario of FuzzKV", files)
+	}
+}
+
+func TestFilesAsEditorsSaveThem(t *testing.T) {
+	text := string(fixture(t))
 	for name, variant := range map[string]string{
 		"CRLF":             strings.ReplaceAll(text, "\n", "\r\n"),
 		"BOM":              "\ufeff" + text,
-		"UTF-16":           string(wide),
 		"comments":         "# why\n\n" + strings.ReplaceAll(text, "\n", " # so\n"),
 		"indented":         strings.ReplaceAll(text, "\n", "\n\t"),
 		"no final newline": strings.TrimSpace(text),

@@ -69,7 +69,7 @@ type Report struct {
 	Details // only after [Report.AddDetails]
 }
 
-// HasLines reports whether the run has the timeline from which [Report.Lines] chooses. That of a library is drawn as
+// HasLines reports whether the run has the timeline from which [Report.Lines] chooses. That of bytes or nodes is drawn as
 // a whole, and a cluster that hangs has none.
 func (r *Report) HasLines() bool { return r.Engine.Servers && len(r.Records) > 0 }
 
@@ -233,7 +233,7 @@ func (r *Report) measureSteps(l *lab.Lab) error {
 	return l.Err()
 }
 
-// measureEvents adds the chances of a library's input that has events or steps.
+// measureEvents adds the chances of an input that has events or steps.
 func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
 	input := in.Flat
 	r.Events = in.Size(input)

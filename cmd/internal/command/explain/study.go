@@ -29,7 +29,7 @@ func (r *Report) seeds(failing wire.Outcome) int {
 	return max(r.Runs/2, min(r.Runs, clear))
 }
 
-// isLong reports whether a scenario has too many moves to remove each in turn.
+// isLong reports whether a scenario has too many steps to remove each in turn.
 func isLong(s *scenario.Scenario) bool { return len(edit.Acting(s)) > cause.MostSteps }
 
 // worthRemoving returns the steps that the study removes in turn. These are all steps that act, or in a long

@@ -113,7 +113,7 @@ func (r *Report) needs() (sentences []string) {
 
 // isHalved reports whether a rate is at most half of another, even if the runs are too few to be sure.
 func isHalved(low, high lab.Rate) bool {
-	return high.Hits > 0 && 2*low.Hits*high.Runs <= high.Hits*low.Runs
+	return high.Hits > 0 && low.AtMost(2, high)
 }
 
 // need returns the sentence about a step or setting that is clearly needed.

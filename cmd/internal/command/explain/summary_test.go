@@ -88,7 +88,7 @@ func TestSummary(t *testing.T) {
 	}
 }
 
-func TestClustersHaveStepsAndLibrariesEvents(t *testing.T) {
+func TestClustersHaveStepsAndBytesEvents(t *testing.T) {
 	for cluster, want := range map[bool]string{
 		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.",
 		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.",

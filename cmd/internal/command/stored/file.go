@@ -80,7 +80,8 @@ func (f *File) scenario() (*judge.Scenario, error) {
 	if _, flat, err := args.ParseGoFile(f.text); err == nil && scenario.Is(flat) {
 		f.text = flat
 	}
-	if f.Kind == Scenario || scenario.Is(f.text) {
+	if text := textfile.Decode(f.text); f.Kind == Scenario || scenario.Is(text) {
+		f.text = text
 		s, err := judge.ParseScenario(f.Path, f.text)
 		if err == nil && f.Kind != Scenario && inCampaign(f.Path) && (f.InFailure || s.Test == "") {
 			f.Kind = CampaignScenario

@@ -171,7 +171,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	return o, nil
 }
 
-// Redraw gives the saved failure of a library another seed if only that makes it fail; see [judge.Judge.Redraw].
+// Redraw gives the saved bytes of a failure another seed if only that makes it fail; see [judge.Judge.Redraw].
 // The file stays as it is.
 func (in *Input) Redraw(ctx context.Context) error {
 	saved := folder.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}

@@ -23,10 +23,10 @@ import (
 
 // A Test is a stored failure or a saved goal as a regression test.
 type Test struct {
-	Package string // import path
-	Name    string // FuzzXxx/NAME
-	File    string
-	Library bool // it belongs to a library whose tests run too
+	Package  string // import path
+	Name     string // FuzzXxx/NAME
+	File     string
+	InGoTest bool // go test runs its package too
 
 	IsScenario bool
 }
@@ -58,14 +58,14 @@ func List(ctx context.Context, patterns []string, run, skip string) (*Listing, e
 // ListModule is like [List] for another module. As go test does not run there, it also returns the
 // inputs of the fuzz functions that are no clusters.
 func ListModule(ctx context.Context, m *patterns.Module, run, skip string) (*Listing, error) {
-	return (&lister{dir: m.Dir, run: run, skip: skip, libraries: true}).list(ctx, m.Pattern())
+	return (&lister{dir: m.Dir, run: run, skip: skip, allInputs: true}).list(ctx, m.Pattern())
 }
 
 type lister struct {
 	Listing
 	dir       string // where the go command runs
 	run, skip string
-	libraries bool // list the inputs of all fuzz functions
+	allInputs bool // list the inputs of all fuzz functions
 }
 
 func (l *lister) list(ctx context.Context, patterns ...string) (*Listing, error) {
@@ -87,10 +87,10 @@ func (l *lister) addPackage(p *build.Package) error {
 	for _, f := range judge.List(p.Dir) {
 		switch {
 		case f.Place != judge.Inputs:
-		case unscanned != nil && l.libraries:
+		case unscanned != nil && l.allInputs:
 			return unscanned
 		case unscanned == nil && noteOf(f).Tags != "": // its fuzz function may exist only with the tags
-		case unscanned != nil, !p.Simulated && !l.libraries && !judge.IsSaved(f.Name, noteOf(f)), !slices.Contains(p.Targets, f.Test):
+		case unscanned != nil, !p.Simulated && !l.allInputs && !judge.IsSaved(f.Name, noteOf(f)), !slices.Contains(p.Targets, f.Test):
 			l.Others = l.Others || selects(l.run, []string{f.Test, f.Name})
 			continue // go test runs it, or says what is wrong
 		}
@@ -100,7 +100,7 @@ func (l *lister) addPackage(p *build.Package) error {
 		}
 		l.addTest(p, Test{File: f.Path, IsScenario: f.Place == judge.Scenarios}, f.Test, f.Name)
 	}
-	l.Others = l.Others || !l.libraries && (unscanned != nil || l.selectsFunction(p))
+	l.Others = l.Others || !l.allInputs && (unscanned != nil || l.selectsFunction(p))
 	for _, index := range goals {
 		dir := filepath.Dir(index)
 		l.addTest(p, Test{File: index}, filepath.Base(filepath.Dir(dir)), "goal-"+filepath.Base(dir))
@@ -120,7 +120,7 @@ func noteOf(f judge.File) args.Note {
 
 // addTest adds a file if the patterns select the elements of its name.
 func (l *lister) addTest(p *build.Package, t Test, name ...string) {
-	t.Package, t.Name, t.Library = p.ImportPath, strings.Join(name, "/"), !p.Simulated && !l.libraries
+	t.Package, t.Name, t.InGoTest = p.ImportPath, strings.Join(name, "/"), !p.Simulated && !l.allInputs
 	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
 		l.Tests = append(l.Tests, t)
 	}

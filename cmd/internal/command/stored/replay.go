@@ -76,7 +76,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	return r, nil
 }
 
-// tries returns how many runs of a library's input have to pass, which is more than one if it was flaky.
+// tries returns how many runs of an input have to pass, which is more than one if it was flaky.
 func (in *Input) tries() int {
 	if in.Engine.Costly {
 		return 1

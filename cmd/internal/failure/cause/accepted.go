@@ -78,7 +78,7 @@ func (c *Cause) Foreign(accepted *Cause) []trait.Sighting {
 	}
 	return slices.DeleteFunc(unusual([]*Cause{accepted}, c.failing[0].whole.Code()), func(s trait.Sighting) bool {
 		return slices.ContainsFunc(c.failing, func(r *run) bool { return !r.ran(s) }) ||
-			slices.ContainsFunc(c.passing, func(r trait.Run) bool { _, has := r.Traits[s.Trait]; return has })
+			slices.ContainsFunc(c.passing, s.In)
 	})
 }
 
@@ -88,10 +88,7 @@ func Reaches(l *lab.Lab, s *scenario.Scenario, code trait.Sighting) (bool, error
 	return r != nil && r.ran(code), err
 }
 
-func (r *run) ran(s trait.Sighting) bool {
-	_, ok := r.whole.Traits[s.Trait]
-	return ok
-}
+func (r *run) ran(s trait.Sighting) bool { return s.In(r.whole) }
 
 // Telling returns the sighting that says most to a reader: the earliest line of output, or else the earliest
 // sighting.

@@ -1,5 +1,8 @@
 // Package cause finds what the failure of a scenario needs, and tells failures apart by that.
 //
+// Each engine has its own method (cause.go), in files with the same names: cluster.go and nodes.go find a cause, the
+// files that end in _compare.go compare two causes, and those that end in _ascribe.go find the cause of a further run.
+//
 // # Studies
 //
 // [Measure] runs a scenario without each of its steps and settings, and with each step away from its

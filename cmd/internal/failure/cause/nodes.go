@@ -1,13 +1,11 @@
 package cause
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
@@ -50,8 +48,11 @@ func (m Move) isOf(s scenario.Step) bool {
 	return ok && own.Verb == m.Verb && own.Operation == m.Operation
 }
 
-// ofNodes is [Of] and [Cause.Detail] for nodes. A move is needed if no failing run of the sample lacks it.
-func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
+// detail has nothing to add to what the method of has measured.
+func (ofNodes) detail(*lab.Lab, *Cause) error { return nil }
+
+// of varies the scenario at random. A move is needed if no failing run of the sample lacks it.
+func (ofNodes) of(l *lab.Lab, s *scenario.Scenario, key string, _ int) (*Cause, error) {
 	l.Doing = "comparing failing and passing runs"
 	sample := SampleNodes(l, s)
 	c := &Cause{Key: key, Scenario: s, Study: new(Study), same: l.Same, failing: sample.failing, passing: sample.Passing, edges: map[trait.Trait]bool{}}
@@ -66,7 +67,7 @@ func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 		r.Run = trait.OfDeeds(r.outcome.Played, phasesOf(r.outcome))
 		failing = append(failing, r.Run)
 	}
-	c.Traits = slices.DeleteFunc(trait.ContrastNodes(failing, c.passing), func(t trait.Shared) bool { return !t.IsRare() })
+	c.Traits = slices.DeleteFunc(trait.ContrastNodes(failing, c.passing), trait.Shared.Common)
 	for _, r := range slices.Concat(failing, c.passing) {
 		c.allowEdges(r)
 	}
@@ -75,7 +76,7 @@ func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 		m, ok := nodeMove(step)
 		lacks := func(r *run) bool { return !slices.ContainsFunc(r.scenario.Steps, m.isOf) }
 		isListed := slices.ContainsFunc(c.Moves, func(other Move) bool { return other.isOf(step) })
-		if ok && !isListed && !slices.ContainsFunc(c.failing, lacks) && !l.Same(l.One(lab.Variant{Scenario: edit.Without(s, m.stepsOf(s)...)})) {
+		if ok && !isListed && !slices.ContainsFunc(c.failing, lacks) && !l.Fails(edit.Without(s, m.stepsOf(s)...)) {
 			c.Moves = append(c.Moves, m)
 		}
 	}
@@ -98,19 +99,6 @@ func (c *Cause) namesItsPlace() bool {
 	return slices.ContainsFunc([]string{string(wire.Panic) + " ", wire.NodeDeadlockCheck, wire.NodeHangCheck}, func(begin string) bool {
 		return strings.HasPrefix(c.Key, begin)
 	})
-}
-
-// share returns the part of the rare traits of c that satisfies f, and 1 if it has none.
-func (c *Cause) share(f func(trait.Shared) bool) float64 {
-	if len(c.Traits) == 0 {
-		return 1
-	}
-	return float64(count(c.Traits, f)) / float64(len(c.Traits))
-}
-
-// isRare reports whether a trait is among the rare ones of c, in whichever phase.
-func (c *Cause) isRare(t trait.Shared) bool {
-	return slices.ContainsFunc(c.Traits, func(own trait.Shared) bool { return own.Kind == t.Kind && own.Name == t.Name })
 }
 
 // faults returns the moves of c without its operations.
@@ -137,78 +125,3 @@ func (c *Cause) hasBranches() bool {
 
 // hasFewTraits reports whether c has so few rare traits that another bug may well have them all.
 func (c *Cause) hasFewTraits() bool { return len(c.Traits) < 8 }
-
-// quotingChecks are those of package nodes whose messages have the user's values, which may look like words.
-var quotingChecks = []string{
-	"all nodes decide the same", wire.AgreeCheck, "no decision is lost", "reads never go back", "the history is linearizable",
-	"only proposed values are decided",
-}
-
-// sounds reports whether the message of a failing run of nodes can be that of c. If little else is known of c, and all of
-// its own runs have the same words, it takes these very words.
-func (c *Cause) sounds(r *run) bool {
-	if len(c.failing) == 0 || !c.failing[0].outcome.Facts.StallsLike(r.outcome.Facts) {
-		return false
-	}
-	words := r.words()
-	first := c.failing[0].words().Stems()
-	if maps.Equal(first, words.Stems()) {
-		return true
-	}
-	isStrict := (c.hasFewTraits() || r.outcome.Fault == wire.Panic) && !slices.Contains(quotingChecks, r.outcome.Oracle)
-	varies := slices.ContainsFunc(c.failing, func(own *run) bool { return !maps.Equal(own.words().Stems(), first) })
-	return (!isStrict || varies) && slices.ContainsFunc(c.failing, func(own *run) bool { return own.words().Like(words) })
-}
-
-// laterStalls words a stall as if the nodes had decided something before it, which says nothing about the bug.
-var laterStalls = strings.NewReplacer("no node has decided anything", "no node gets beyond slot 0", "has decided nothing,", "stays at slot 0,")
-
-// words returns those of the run's message. All stalls end with the same clause, which is left out.
-func (r *run) words() symptom.Words {
-	text := r.outcome.Text
-	if stalls(r.outcome) {
-		text, _, _ = strings.Cut(laterStalls.Replace(text), ", after ")
-	}
-	return symptom.WordsOf(r.outcome.Key, text)
-}
-
-// mostTraits is the part of a cause's rare traits that a run has to exceed to have that cause.
-const mostTraits = 0.75
-
-// sameInNodes is [Same] for nodes.
-func sameInNodes(a, b *Cause) bool {
-	if len(b.failing) == 0 || !a.sounds(b.failing[0]) {
-		return false
-	}
-	needSame := func(which func(Move) bool) bool { return a.needsLike(b, which) && b.needsLike(a, which) }
-	if !needSame(Move.hasPlace) {
-		return false
-	}
-	overlap := 0.0 // the part of the fewer rare traits that is rare in both
-	if len(a.Traits) > 0 && len(b.Traits) > 0 {
-		overlap = max(a.share(b.isRare), b.share(a.isRare))
-	}
-	if a.namesItsPlace() {
-		return overlap > 0 || needSame(func(m Move) bool { return m.Verb != scenario.Do })
-	}
-	least := 0.5
-	if a.usual != nil { // a person has accepted a
-		least = mostTraits
-	}
-	if a.share(b.has) <= least || b.share(a.has) <= least {
-		return false
-	}
-	shareBranches := a.hasBranches() && b.hasBranches() && overlap > 0.5
-	isAskedByRecovery := a.onlyRecoveryAsks() || b.onlyRecoveryAsks()
-	return shareBranches || needSame(func(m Move) bool { return m.Verb != scenario.Do || !isAskedByRecovery })
-}
-
-// needsLike reports whether c needs some of the moves of another cause, at the same places.
-func (c *Cause) needsLike(other *Cause, which func(Move) bool) bool {
-	return !slices.ContainsFunc(other.Moves, func(m Move) bool { return which(m) && !slices.ContainsFunc(c.Moves, m.isLike) })
-}
-
-// onlyRecoveryAsks reports whether the requests of the recovery take the place of operations in the failure of c.
-func (c *Cause) onlyRecoveryAsks() bool {
-	return len(c.Moves) == len(c.faults()) && c.failing[0].outcome.RecoveryHasAsked
-}

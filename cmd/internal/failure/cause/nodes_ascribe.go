@@ -31,7 +31,7 @@ func record(l *lab.Lab, v lab.Variant, withTrail bool) *run {
 
 // variant returns an edited scenario of a run, which is spared the same preemptions and some more.
 func (r *run) variant(s *scenario.Scenario, unpreempted ...string) lab.Variant {
-	return lab.Variant{Scenario: s, Experiment: &wire.Experiment{Unpreempted: slices.Concat(r.unpreempted, unpreempted)}}
+	return lab.With(s, wire.Experiment{Unpreempted: slices.Concat(r.unpreempted, unpreempted)})
 }
 
 // mayPreempt returns the function in which a run may make a move by a preemption, or nothing.
@@ -61,7 +61,7 @@ func (c *Cause) failsWithout(l *lab.Lab, r *run) *lab.Variant {
 			all = append(all, r.variant(losingOnly(r.scenario, file)))
 		}
 	}
-	if i := slices.IndexFunc(all, func(v lab.Variant) bool { return l.Same(l.One(v)) }); i >= 0 {
+	if i := slices.IndexFunc(all, l.FailsIn); i >= 0 {
 		return &all[i]
 	}
 	return nil
@@ -118,8 +118,13 @@ const (
 	ascribingRuns = 100
 )
 
-// ascribeNodes is [Ascribe] for nodes.
-func ascribeNodes(ctx, spare context.Context, h repro.Harness, l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error) {
+// takes runs the scenario a few times, to see whether it needs the moves of c.
+func (ofNodes) takes(l *lab.Lab, c *Cause, s *scenario.Scenario) bool {
+	r := record(l, lab.Variant{Scenario: s}, c.needsTrail())
+	return r != nil && c.fitsNodes(r) && c.failsWithout(l, r) == nil
+}
+
+func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error) {
 	withTrail := slices.ContainsFunc(causes, (*Cause).needsTrail)
 	r := record(l, lab.Variant{Scenario: s}, withTrail)
 	var doubtful *run // what was left of the run before it was shrunk, or nil

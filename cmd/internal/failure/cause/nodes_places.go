@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -107,8 +108,8 @@ func (c *Cause) findLoss(l *lab.Lab, m *Move, steps []int) {
 	c.lostFile = lostFile(l, c.Scenario)
 	if w, ok := closedWindow(l, c.Scenario, steps); ok {
 		first := w.Calls[w.First]
-		atFirst := &wire.Experiment{Step: steps[0], Machine: first.Machine, Point: first.Number}
-		if l.Same(l.One(lab.Variant{Scenario: withKills(c.Scenario), Experiment: atFirst})) {
+		atFirst := wire.Experiment{Step: steps[0], Machine: first.Machine, Point: first.Number}
+		if l.FailsIn(lab.With(withKills(c.Scenario), atFirst)) {
 			// No sync is missing. The power cut only takes the node back to a call at which any crash does harm.
 			if !c.hasBranches() {
 				m.meets = w.sites()
@@ -125,7 +126,7 @@ func (c *Cause) findLoss(l *lab.Lab, m *Move, steps []int) {
 // needs reports whether some failing runs of nodes all pass once they are weakened.
 func (c *Cause) needs(l *lab.Lab, weakened func(*scenario.Scenario) *scenario.Scenario) bool {
 	const tried = 8
-	stillFails := func(r *run) bool { return l.Same(l.One(lab.Variant{Scenario: weakened(r.scenario)})) }
+	stillFails := func(r *run) bool { return l.Fails(weakened(r.scenario)) }
 	return !slices.ContainsFunc(c.failing[:min(len(c.failing), tried)], stillFails) && l.Err() == nil
 }
 
@@ -145,24 +146,14 @@ func onlyTakesTime(l *lab.Lab, s *scenario.Scenario, delays []int) bool {
 	paused := edit.Steps(s, func(step *scenario.Step) {
 		step.Action = scenario.Action{Verb: scenario.Pause, Target: step.Target, For: step.By}
 	}, delays...)
-	return l.Same(l.One(lab.Variant{Scenario: paused}))
-}
-
-// trailOf returns the run of an experiment with its points, and reports whether it has the failure.
-func trailOf(l *lab.Lab, s *scenario.Scenario, x wire.Experiment) (*wire.Played, bool) {
-	x.Trail = true
-	o := l.One(lab.Variant{Scenario: s, Experiment: &x})
-	if o.Played == nil {
-		return new(wire.Played), false
-	}
-	return o.Played, l.Same(o)
+	return l.Fails(paused)
 }
 
 // preemptedIn returns the functions in which the goroutines of a failing scenario have to be preempted.
 func preemptedIn(l *lab.Lab, s *scenario.Scenario) (needed []string) {
 	var spared []string
 	for {
-		p, _ := trailOf(l, s, wire.Experiment{Unpreempted: spared}) // another order may lead to other functions
+		p, _ := l.Trail(lab.With(s, wire.Experiment{Unpreempted: spared})) // another order may lead to other functions
 		i := slices.IndexFunc(p.Trail, func(point wire.Point) bool {
 			return point.Kind == wire.PointPreempted && !slices.Contains(needed, point.Name)
 		})
@@ -170,7 +161,7 @@ func preemptedIn(l *lab.Lab, s *scenario.Scenario) (needed []string) {
 			return needed
 		}
 		more := append(slices.Clip(spared), p.Trail[i].Name)
-		if l.Same(l.One(lab.Variant{Scenario: s, Experiment: &wire.Experiment{Unpreempted: more}})) {
+		if l.FailsIn(lab.With(s, wire.Experiment{Unpreempted: more})) {
 			spared = more
 		} else {
 			needed = append(needed, p.Trail[i].Name)
@@ -180,22 +171,17 @@ func preemptedIn(l *lab.Lab, s *scenario.Scenario) (needed []string) {
 
 // lostFile returns the first file whose lost writes alone make a scenario fail, or "".
 func lostFile(l *lab.Lab, s *scenario.Scenario) string {
-	p, _ := trailOf(l, s, wire.Experiment{})
+	p, _ := l.Trail(lab.With(s, wire.Experiment{}))
 	for _, file := range filesWritten(p) {
-		if l.Same(l.One(lab.Variant{Scenario: losingOnly(s, file)})) {
+		if l.Fails(losingOnly(s, file)) {
 			return file
 		}
 	}
 	return ""
 }
 
-func filesWritten(p *wire.Played) (files []string) {
-	for _, point := range p.Trail {
-		if point.Kind == "write" && point.Name != "" && !slices.Contains(files, point.Name) {
-			files = append(files, point.Name)
-		}
-	}
-	return files
+func filesWritten(p *wire.Played) []string {
+	return NamesOf(ordered.Filter(p.Trail, func(point wire.Point) bool { return point.Kind == "write" && point.Name != "" }))
 }
 
 // losingOnly returns a scenario whose power cuts spare all files but one.
@@ -228,15 +214,13 @@ var Fates = map[string]string{
 
 // messagesMet returns the messages that the fault of a step has met. A cut has some only in a selective experiment.
 func messagesMet(p *wire.Played, step int) []wire.Point {
-	return slices.DeleteFunc(slices.Clone(p.Trail), func(point wire.Point) bool { return point.Step != step || Fates[point.Kind] == "" })
+	return ordered.Filter(p.Trail, func(point wire.Point) bool { return point.Step == step && Fates[point.Kind] != "" })
 }
 
 // NamesOf returns the names of some points, each once.
 func NamesOf(points []wire.Point) (names []string) {
 	for _, p := range points {
-		if !slices.Contains(names, p.Name) {
-			names = append(names, p.Name)
-		}
+		names = ordered.Add(names, p.Name)
 	}
 	return names
 }
@@ -255,7 +239,7 @@ func MeetingOf(l *lab.Lab, s *scenario.Scenario, step int) Meeting {
 		return wire.Experiment{Selective: true, Step: step, Messages: names, OtherMessages: others}
 	}
 	meeting := func(x wire.Experiment) Meeting {
-		p, fails := trailOf(l, s, x)
+		p, fails := l.Trail(lab.With(s, x))
 		if !fails {
 			return Meeting{}
 		}
@@ -267,7 +251,7 @@ func MeetingOf(l *lab.Lab, s *scenario.Scenario, step int) Meeting {
 	names := NamesOf(meeting(only(nil, true)).Messages)
 	for _, name := range slices.Backward(slices.Clone(names)) {
 		rest := slices.DeleteFunc(slices.Clone(names), func(other string) bool { return other == name })
-		if l.Same(l.One(lab.Variant{Scenario: s, Experiment: new(only(rest, false))})) {
+		if l.FailsIn(lab.With(s, only(rest, false))) {
 			names = rest
 		}
 	}
@@ -299,7 +283,7 @@ func MarksOf(p *wire.Played, step int) (marks []int) {
 
 // CallsOf returns the sends, writes and syncs of a node.
 func CallsOf(node string, points []wire.Point) []wire.Point {
-	return slices.DeleteFunc(slices.Clone(points), func(p wire.Point) bool { return p.Machine != node || p.Number == 0 })
+	return ordered.Filter(points, func(p wire.Point) bool { return p.Machine == node && p.Number != 0 })
 }
 
 // A Window is the calls of a node before which a crash makes the run fail.
@@ -315,8 +299,8 @@ type Window struct {
 func WindowOf(l *lab.Lab, s *scenario.Scenario, step int, points []wire.Point) (w Window, ok bool) {
 	node := points[len(points)-1].Machine
 	at := func(number int) wire.Experiment { return wire.Experiment{Step: step, Machine: node, Point: number} }
-	failsWith := func(x wire.Experiment) bool { return l.Same(l.One(lab.Variant{Scenario: s, Experiment: &x})) }
-	w.Played, _ = trailOf(l, s, at(wire.NoPoint))
+	failsWith := func(x wire.Experiment) bool { return l.FailsIn(lab.With(s, x)) }
+	w.Played, _ = l.Trail(lab.With(s, at(wire.NoPoint)))
 	w.Calls = CallsOf(node, w.Played.Trail)
 	fails := func(i int) bool { return failsWith(at(w.Calls[i].Number)) }
 
@@ -359,7 +343,7 @@ func closedWindow(l *lab.Lab, s *scenario.Scenario, crashes []int) (Window, bool
 	if len(crashes) != 1 {
 		return Window{}, false
 	}
-	p, _ := trailOf(l, s, wire.Experiment{})
+	p, _ := l.Trail(lab.With(s, wire.Experiment{}))
 	marks := MarksOf(p, crashes[0])
 	if len(marks) != 1 {
 		return Window{}, false

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -131,16 +132,6 @@ func (r *run) mayMake(m Move, a action) bool {
 // most reports whether more than half of some elements satisfy f.
 func most[T any](all []T, f func(T) bool) bool { return 2*count(all, f) > len(all) }
 
-func count[T any](all []T, f func(T) bool) (n int) {
-	for _, v := range all {
-		if f(v) {
-			n++
-		}
-	}
-	return n
-}
+func count[T any](all []T, f func(T) bool) int { return len(ordered.Filter(all, f)) }
 
-func (r *run) has(t trait.Shared) bool {
-	_, ok := r.Traits[t.Trait]
-	return ok
-}
+func (r *run) has(t trait.Shared) bool { return t.In(r.Run) }

@@ -18,12 +18,12 @@ func Stated(s *scenario.Scenario) string {
 	}
 	var moves []string
 	for _, step := range s.Steps {
-		if !edit.IsFault(step) || step.Verb == scenario.Heal || step.Verb == scenario.Start {
+		if !edit.IsFault(step) || endsFault(step) {
 			continue
 		}
 		m := moveOf(step)
 		if edit.Triggered(step) {
-			m.When = &scenario.Trigger{State: step.When.State, Becomes: step.When.Becomes, Nth: 1}
+			m.When = stateOf(step)
 		}
 		moves = append(moves, m.String())
 	}

@@ -18,6 +18,7 @@ type Kind struct {
 	Servers   bool // a run has whole servers on simulated machines. Otherwise it is a call in the worker's process
 	Costly    bool // a run takes about a second
 	Causes    bool // experiments find the cause of a failure, which tells it from others of the same check
+	Salts     bool // an experiment can change the random numbers from a step on. Otherwise it changes the seed
 	Edits     bool // the search can begin at scenarios, and edit them
 	Strikes   bool // the search draws steps while a run goes on, and has no channels, arms or cells
 
@@ -40,7 +41,8 @@ var (
 		failure: func(f bytes) Failure { return nodes{stepped{f, shrink.Nodes}} },
 	}
 	Cluster = Kind{
-		Name: "simulated cluster", Call: "cluster.Fuzz", Scenarios: true, Servers: true, Costly: true, Causes: true, Edits: true,
+		Name: "simulated cluster", Call: "cluster.Fuzz", Scenarios: true, Servers: true, Costly: true, Causes: true,
+		Salts: true, Edits: true,
 		Others: 20, runs: runsOfCluster, record: repro.Record,
 		failure: func(f bytes) Failure { return cluster{stepped{f, shrink.Cluster}} },
 	}

@@ -114,3 +114,13 @@ func distinctFunctions(a, b Place) (string, string) {
 	}
 	return a.function(), b.function()
 }
+
+// A Sample describes the runs that were compared for suspects.
+type Sample struct {
+	Failing, Passing int
+
+	// The first failing run, from which the suspects have their times:
+	Hash    uint64
+	Acted   []time.Duration
+	Moments []trait.Moment
+}

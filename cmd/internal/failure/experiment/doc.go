@@ -6,16 +6,16 @@
 // that are needed:
 //
 //	the failure needs   the experiment                            the cause
-//	an error            lets the calls of some stacks succeed     the calls whose failure matters (spare.go)
-//	a power cut         lets the writes of some stacks survive    the writes that had to be synced (spare.go)
-//	a delay             moves and shortens it                     its window, and what runs in it (delay.go)
-//	a crash             moves it from one system call to another  the calls between which it does harm (crash.go)
-//	a partition, pause  lets all but some messages pass           the message that is lost or late (lasting.go)
-//	slow links, jitter  lets all but some messages be on time     the few messages that are late (lasting.go)
-//	a slow disk         lets all but some fsyncs be quick         the few fsyncs that are slow (lasting.go)
-//	a call              gives each argument its first value       the argument, and its code (argument.go)
+//	an error            lets the calls of some stacks succeed     the calls whose failure matters (cluster_loss.go)
+//	a power cut         lets the writes of some stacks survive    the writes that had to be synced (cluster_loss.go)
+//	a delay             moves and shortens it                     its window, and what runs in it (cluster_delay.go)
+//	a crash             moves it from one system call to another  the calls between which it does harm (cluster_crash.go)
+//	a partition, pause  lets all but some messages pass           the message that is lost or late (cluster_lasting.go)
+//	slow links, jitter  lets all but some messages be on time     the few messages that are late (cluster_lasting.go)
+//	a slow disk         lets all but some fsyncs be quick         the few fsyncs that are slow (cluster_lasting.go)
+//	a request           gives each argument its first value       the argument, and its code (cluster_argument.go)
 //
-// Before a cause is confirmed, something weaker is tried in its place (control.go).
+// Before a cause is confirmed, something weaker is tried in its place (cluster_control.go).
 //
 // Nodes have their own experiments for delays, crashes and messages (nodes.go). Their twins differ in the seed of the
 // whole run.
@@ -27,7 +27,7 @@
 // times, and each time all that is random from the step on has another seed. The cause is confirmed if the one
 // twin never fails, and the other does so often that Fisher's exact test finds the difference significant.
 //
-// What only the failing twins do is a suspect (suspects.go), and so is a cause that has not been confirmed.
+// What only the failing twins do is a suspect (cluster_suspects.go), and so is a cause that has not been confirmed.
 //
 // # Limits
 //

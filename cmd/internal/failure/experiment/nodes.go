@@ -14,7 +14,7 @@ import (
 
 // This file has the experiments on a failure of nodes. Their steps already name single messages, calls and places.
 
-// nodeExaminations are like examinations.
+// nodeExaminations are like clusterExaminations.
 var nodeExaminations = []examination{
 	{"leaving out the delay", []scenario.Verb{scenario.Delay, scenario.Stall, scenario.Fail, scenario.SlowDisk, scenario.FailDisk}, (*inquiry).nodeTrouble},
 	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut}, (*inquiry).nodeCrash},
@@ -45,16 +45,6 @@ func (q *inquiry) diagnoseNodes() {
 	})
 }
 
-// points returns the run of a variant with its points, and reports whether it has the failure.
-func (q *inquiry) points(v variant) (*wire.Played, bool) {
-	v.Trail = true
-	o := q.lab.One(v.inLab())
-	if o.Played == nil {
-		return new(wire.Played), false
-	}
-	return o.Played, q.lab.Same(o)
-}
-
 func placeAt(p *wire.Played, point wire.Point, role, what string) Place {
 	stack := trait.Shorten(p.CallersOf(point))
 	// The harness only passes a call of the library on, as a transport does.
@@ -70,7 +60,7 @@ func placeAt(p *wire.Played, point wire.Point, role, what string) Place {
 
 // nodeTrouble names the goroutine, the callback or the sync that a step holds up or lets fail.
 func (q *inquiry) nodeTrouble(step int) *Cause {
-	p, _ := q.points(q.unchanged())
+	p, _ := q.lab.Trail(q.unchanged().inLab())
 	marks := cause.MarksOf(p, step)
 	if len(marks) == 0 {
 		return nil
@@ -103,7 +93,7 @@ func (q *inquiry) nodeTrouble(step int) *Cause {
 
 // nodeLie names the first message on which a lie acts.
 func (q *inquiry) nodeLie(step int) *Cause {
-	p, _ := q.points(q.unchanged())
+	p, _ := q.lab.Trail(q.unchanged().inLab())
 	i := slices.IndexFunc(p.Trail, func(point wire.Point) bool {
 		return point.Step == step && point.Kind == q.Scenario.Steps[step].Verb.String()
 	})
@@ -139,7 +129,7 @@ func (q *inquiry) nodeMessage(step int) *Cause {
 
 // nodeCrash finds the writes that a power cut has to lose, or else the calls between which a crash does its harm.
 func (q *inquiry) nodeCrash(step int) *Cause {
-	p, _ := q.points(q.unchanged())
+	p, _ := q.lab.Trail(q.unchanged().inLab())
 	marks := cause.MarksOf(p, step)
 	if len(marks) == 0 {
 		return nil

@@ -123,7 +123,7 @@ func (q *inquiry) losing(step int, c change, all []change) (only variant, fails 
 
 // hasTail reports whether a file in the directory of a node has data that the power cut of a step can lose.
 func (q *inquiry) hasTail(step int, file string) bool {
-	p, _ := q.points(q.unchanged().edited(step, func(s *scenario.Step) { s.Losing, s.LosingOf = "tail", file }))
+	p, _ := q.lab.Trail(q.unchanged().edited(step, func(s *scenario.Step) { s.Losing, s.LosingOf = "tail", file }).inLab())
 	return slices.ContainsFunc(cause.MarksOf(p, step), func(mark int) bool {
 		return mark+1 < len(p.Trail) && p.Trail[mark+1].Kind == wire.PointLost
 	})

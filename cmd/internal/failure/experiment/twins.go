@@ -47,19 +47,16 @@ const wholeRun = -1
 // salted returns the variant with the nth of some other seeds for all that is random from a step on. The
 // first, of number 0, is the variant itself.
 func (v variant) salted(step, n int) variant {
-	if !engine.OfScenario(v.scenario).Servers { // their randomness cannot change in the middle of a run
+	if step == wholeRun || !engine.OfScenario(v.scenario).Salts {
 		v.scenario = edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))
 		return v
-	}
-	if step == wholeRun {
-		return variant{scenario: edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))}
 	}
 	v.Step, v.Salt = step, uint64(n)*0x9e3779b97f4a7c15
 	return v
 }
 
 func (v variant) inLab() lab.Variant {
-	return lab.Variant{Scenario: v.scenario, Experiment: &v.Experiment}
+	return lab.With(v.scenario, v.Experiment)
 }
 
 // census is like inLab, for a run that records its visits.
@@ -67,13 +64,8 @@ func (v variant) census() lab.Variant {
 	return lab.Variant{Scenario: v.scenario, Experiment: &v.Experiment, Census: true}
 }
 
-// run returns the outcomes of some variants, or fewer if the lab has stopped.
-func (q *inquiry) run(variants ...variant) []wire.Outcome {
-	return q.lab.Run(lab.Series(len(variants), func(i int) lab.Variant { return variants[i].inLab() })...)
-}
-
 // failsOnce reports whether the one run of a variant has the failure.
-func (q *inquiry) failsOnce(v variant) bool { return q.lab.Rate(v.inLab()).Hits > 0 }
+func (q *inquiry) failsOnce(v variant) bool { return q.lab.FailsIn(v.inLab()) }
 
 // The runs of a twin. Four failures are significant against as many runs without any, up to mostSalts.
 const (
@@ -89,7 +81,7 @@ func (v variant) repeated(step, n int) []lab.Variant {
 // chance runs a variant with other seeds from a step on until it has failed often enough to be a twin, or
 // until it is unlikely to.
 func (q *inquiry) chance(v variant, step int) lab.Rate {
-	if !engine.OfScenario(v.scenario).Servers { // another seed may elect another node, so more are tried
+	if !engine.OfScenario(v.scenario).Salts { // another seed may elect another node, so more are tried
 		const seeds, mostSeeds = 16, 48
 		if r := q.lab.Rate(v.repeated(step, seeds)...); r.Hits == 0 || r.Hits >= 2*enoughHits {
 			return r
@@ -176,7 +168,7 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 			}
 		}
 	}
-	if !engine.OfScenario(q.Scenario).Servers && 2*otherwise > c.Without.Runs { // most likely the same bug shows in other words
+	if !engine.OfScenario(q.Scenario).Salts && 2*otherwise > c.Without.Runs { // most likely the same bug shows in other words
 		c.Confirmed = false
 	}
 	if c.Confirmed && otherwise > 0 {

@@ -5,7 +5,7 @@
 //	kinds.go     the kinds of stored failure: where each is kept, how it is read, and which runs judge it
 //	scenario.go  a scenario in a file
 //	judge.go     the judge, and what it adds to the runs of any kind
-//	redraw.go    the events of a library with other random numbers
+//	redraw.go    the events of an input with other random numbers
 //	checks.go    whether the harness still has the check that a scenario expects
 //	expect.go    the same for a scenario that does not name its check
 //
@@ -15,7 +15,7 @@
 // Package runtime/tool/scenario/rules turns runs into a verdict, and package engine makes the runs that a kind of target
 // needs for that. [Failure.Runs] says how many further runs have to pass.
 //
-// A flaky input of a library is repeated until an unchanged bug is missed once in 1,000 times.
+// A flaky input of bytes or nodes is repeated until an unchanged bug is missed once in 1,000 times.
 //
 // A search judges the committed scenarios before its -time begins, and remembers a cluster's passes until the build
 // changes. It makes one run of each failure that is already fixed.

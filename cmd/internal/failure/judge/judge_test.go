@@ -161,3 +161,13 @@ func TestRecords(t *testing.T) {
 		}
 	}
 }
+
+func TestScenarioInUTF16(t *testing.T) {
+	wide := []byte("\xff\xfe")
+	for _, c := range []byte("ijongo scenario 2\r\nseed 7\r\n") {
+		wide = append(wide, c, 0)
+	}
+	if s, err := ParseScenario("a.scenario", wide); err != nil || s.Seed != 7 {
+		t.Errorf("got %v, %v; want the seed 7", s, err)
+	}
+}

@@ -22,9 +22,9 @@ func ReadScenario(path string) (*Scenario, error) {
 	return ParseScenario(path, text)
 }
 
-// ParseScenario parses the text of a file.
+// ParseScenario parses the text of a file, in any encoding that an editor may have saved.
 func ParseScenario(path string, text []byte) (*Scenario, error) {
-	s, err := scenario.Parse(text)
+	s, err := scenario.Parse(textfile.Decode(text))
 	if err != nil {
 		return nil, fmt.Errorf("%s:%w", path, err)
 	}

@@ -171,3 +171,26 @@ func Spread(all []*scenario.Scenario, n int) (some []*scenario.Scenario) {
 	}
 	return some
 }
+
+// With returns the variant of a scenario for an experiment.
+func With(s *scenario.Scenario, x wire.Experiment) Variant {
+	return Variant{Scenario: s, Experiment: &x}
+}
+
+// Fails reports whether the run of a scenario has the failure.
+func (l *Lab) Fails(s *scenario.Scenario) bool { return l.FailsIn(Variant{Scenario: s}) }
+
+// FailsIn reports whether the run of a variant has the failure.
+func (l *Lab) FailsIn(v Variant) bool { return l.Rate(v).Hits > 0 }
+
+// Trail runs a variant that has an experiment, and records its points. It reports whether the run has the failure. If
+// the run does not end in order, or the lab has stopped, the result is empty.
+func (l *Lab) Trail(v Variant) (p *wire.Played, fails bool) {
+	v.Experiment = new(*v.Experiment)
+	v.Experiment.Trail = true
+	o := l.One(v)
+	if o.Played == nil {
+		return new(wire.Played), false
+	}
+	return o.Played, l.Same(o)
+}

@@ -29,6 +29,9 @@ func (r Rate) Tries() int {
 	return rules.Enough(r.Least(), 0.001)
 }
 
+// AtMost reports whether r is at most the nth part of another rate. For example, 2 of 20 is at most a third of 6 of 10.
+func (r Rate) AtMost(n int, other Rate) bool { return n*r.Hits*other.Runs <= other.Hits*r.Runs }
+
 // Keeps reports whether the runs so far fail as often as those of a baseline, and whether they are enough
 // to tell. It is Wald's sequential test against three quarters of the baseline's rate. A shrinker tries
 // many candidates, so the test accepts the lower rate only once in a thousand times.
@@ -48,7 +51,7 @@ func (r Rate) Keeps(baseline Rate) (keeps, decided bool) {
 // ClearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives
 // so large a difference a probability below 5 %.
 func ClearlyBelow(low, high Rate) bool {
-	if low.Runs == 0 || high.Hits == 0 || 3*low.Hits*high.Runs > high.Hits*low.Runs {
+	if low.Runs == 0 || high.Hits == 0 || !low.AtMost(3, high) {
 		return false
 	}
 	hits, p := low.Hits+high.Hits, 0.0

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -189,18 +190,12 @@ func (s *Search) choose(r Result, call wire.Point) Result {
 }
 
 // exposed returns the calls of a run that the faults may meet, in the order in which they began.
-func (s *Search) exposed(p *wire.Played) (calls []wire.Point) {
-	var marks []wire.Point // when and where each fault has begun
-	for _, point := range p.Trail {
-		if point.Kind == wire.PointActed && slices.Contains(s.Steps, point.Step) {
-			marks = append(marks, point)
-		}
-	}
-	for _, call := range p.Trail {
-		if slices.ContainsFunc(marks, func(mark wire.Point) bool { return mayMeet(s.Run.Steps[mark.Step].Action, mark, call) }) {
-			calls = append(calls, call)
-		}
-	}
+func (s *Search) exposed(p *wire.Played) []wire.Point {
+	// A mark says when and where a fault has begun.
+	marks := ordered.Filter(p.Trail, func(p wire.Point) bool { return p.Kind == wire.PointActed && slices.Contains(s.Steps, p.Step) })
+	calls := ordered.Filter(p.Trail, func(call wire.Point) bool {
+		return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mayMeet(s.Run.Steps[mark.Step].Action, mark, call) })
+	})
 	slices.SortStableFunc(calls, func(a, b wire.Point) int { return cmp.Compare(a.Began, b.Began) })
 	return calls
 }
@@ -225,13 +220,13 @@ func mayMeet(fault scenario.Action, mark, call wire.Point) bool {
 	return !call.IsMessage() // any other fault of a disk
 }
 
-func (s *Search) play(x wire.Experiment) wire.Outcome {
+func (s *Search) variant(x wire.Experiment) lab.Variant {
 	v := s.Run
 	v.Experiment = &x
-	return s.Lab.One(v)
+	return v
 }
 
-func (s *Search) fails(x wire.Experiment) bool { return s.Lab.Same(s.play(x)) }
+func (s *Search) fails(x wire.Experiment) bool { return s.Lab.FailsIn(s.variant(x)) }
 
 // failsByLuck reports whether x fails with other random numbers after a call. Changing them any earlier would change
 // the call itself.
@@ -241,11 +236,7 @@ func (s *Search) failsByLuck(x wire.Experiment, after wire.Point) bool {
 
 // record runs an experiment for its trail, which is empty if the lab has stopped.
 func (s *Search) record(x wire.Experiment) Result {
-	recorded := x
-	recorded.Trail = true
-	o := s.play(recorded)
-	if o.Played == nil {
-		return Result{Experiment: x, Played: new(wire.Played)}
-	}
-	return Result{Experiment: x, Played: o.Played, Fails: s.Lab.Same(o)}
+	r := Result{Experiment: x}
+	r.Played, r.Fails = s.Lab.Trail(s.variant(x))
+	return r
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -28,32 +29,32 @@ func (c call) isUnder(callers ...name) bool {
 
 // followCall finds replacements for a trigger of the kind Syscall. It tries ever looser matches.
 func (v *Survey) followCall() clusters.Fate {
-	sameSyscall := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
+	sameSyscall := ordered.Filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
 	named := namesOf(v.trigger.Value)
 	matchesTrigger := func(c call) bool { return scenario.MatchCallers(v.trigger.Value, c.Text) }
 	if len(named) > 0 && slices.ContainsFunc(sameSyscall, matchesTrigger) {
 		return v.atEarlierVisits()
 	}
-	kept := filter(named, func(n name) bool { return v.lookUp(n) != nil })
-	gone := filter(named, func(n name) bool { return v.lookUp(n) == nil })
+	kept := ordered.Filter(named, func(n name) bool { return v.lookUp(n) != nil })
+	gone := ordered.Filter(named, func(n name) bool { return v.lookUp(n) == nil })
 
 	// First, look for the same system call under the kept callers. No match counts as a replacement unless the run
 	// has reached the code that the trigger was meant for.
-	replacements := filter(sameSyscall, func(c call) bool { return c.isUnder(kept...) })
+	replacements := ordered.Filter(sameSyscall, func(c call) bool { return c.isUnder(kept...) })
 	isReached := v.allRun(named) && !v.skipsCallSite(replacements)
-	deeper := filter(sameSyscall, func(c call) bool { return v.withOuterCallers(c).isUnder(kept...) })
+	deeper := ordered.Filter(sameSyscall, func(c call) bool { return v.withOuterCallers(c).isUnder(kept...) })
 	if len(replacements) == 0 && len(deeper) > 0 && isReached {
 		return v.atCalls(deeper, gone)
 	}
 	// Second, a fix may have removed the system call. Take any disk call under the kept callers.
 	if len(replacements) == 0 {
 		isReached = isReached && !v.stillLeadsToCall(named)
-		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
+		replacements = ordered.Filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
 	}
 	// Third, the outer callers may no longer call the innermost one. Take the calls under either half of the stack.
 	isSplit := len(replacements) == 0 && len(kept) > 1
 	if isSplit {
-		replacements = filter(v.calls, func(c call) bool {
+		replacements = ordered.Filter(v.calls, func(c call) bool {
 			return c.isUnder(kept[1:]...) || (c.Name == v.trigger.Name && c.isUnder(kept[0]))
 		})
 	}
@@ -92,7 +93,7 @@ func (v *Survey) withOuterCallers(c call) call {
 	}
 	for range mostAdded {
 		outermost := c.callers[len(c.callers)-1]
-		next := filter(v.functions, func(f *function) bool { return f.ran && f.calls(outermost.base) })
+		next := ordered.Filter(v.functions, func(f *function) bool { return f.ran && f.calls(outermost.base) })
 		if len(next) != 1 {
 			break
 		}
@@ -114,7 +115,7 @@ func (v *Survey) entriesBefore(calls []call, callers []name) (entries []scenario
 		sites := v.atSitesOf(f).Triggers
 		isExact = isExact && len(sites) > 0
 		for _, c := range f.source.Calls {
-			for _, callee := range filter(v.byBase[c.Name], func(g *function) bool { return g.pkg == f.pkg }) {
+			for _, callee := range ordered.Filter(v.byBase[c.Name], func(g *function) bool { return g.pkg == f.pkg }) {
 				sites = append(sites, v.atSitesOf(callee).Triggers...)
 			}
 		}

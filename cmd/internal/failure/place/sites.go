@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -46,7 +47,7 @@ func (v *Survey) atSitesOf(f *function) clusters.Fate {
 func (v *Survey) followSite(n name, statement string) clusters.Fate {
 	text := withoutOrdinal(statement)
 	sites := v.sitesLike(n, text)
-	reached := filter(sites, func(s site) bool { return s.reached })
+	reached := ordered.Filter(sites, func(s site) bool { return s.reached })
 	if len(reached) == 0 {
 		return cannotPass(nil)
 	}
@@ -62,7 +63,7 @@ func (v *Survey) followSite(n name, statement string) clusters.Fate {
 			result.Replacements++
 		}
 	}
-	rivals := filter(sites, func(s site) bool { return !s.reached && s.score >= best.score })
+	rivals := ordered.Filter(sites, func(s site) bool { return !s.reached && s.score >= best.score })
 	if v.siteMayBeUnreached(n, statement, rivals) {
 		result.Replacements = 0 // so the scenario cannot pass
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -23,7 +24,7 @@ func (v *Survey) followState() clusters.Fate {
 	if v.isViolation() {
 		return violationIsGone()
 	}
-	visits := filter(v.visited.States(), func(r wire.Record) bool { return v.awaits(r.Name) })
+	visits := ordered.Filter(v.visited.States(), func(r wire.Record) bool { return v.awaits(r.Name) })
 	if len(visits) > 0 {
 		return v.followVisited(visits)
 	}
@@ -101,12 +102,12 @@ func precedesCall(f *outline.Function, a ijon.Annotation) bool {
 // value. Only a state that ijongo has guessed can be a replacement, since its name changes whenever a field is renamed.
 // A user who renames an annotation has to correct its scenarios.
 func (v *Survey) followRenamed() clusters.Fate {
-	visits := filter(v.visited.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
+	visits := ordered.Filter(v.visited.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
 	stillExists := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.awaits(i.Title()) })
 	if stillExists { // as an item of a coverage table, so it was not renamed
 		return cannotPass(v.atStates(visits))
 	}
-	renamed := filter(visits, v.mayBeNewName)
+	renamed := ordered.Filter(visits, v.mayBeNewName)
 	if len(renamed) == 0 {
 		return cannotPass(v.atStates(visits))
 	}

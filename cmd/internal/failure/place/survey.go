@@ -167,8 +167,3 @@ func (v *Survey) isPadding() bool {
 func (v *Survey) triggerAt(s scenario.State) *scenario.Trigger {
 	return &scenario.Trigger{State: s, On: v.trigger.On, Nth: max(v.trigger.Nth, 1)}
 }
-
-// filter returns the elements that keep selects, in a new slice.
-func filter[E any](all []E, keep func(E) bool) []E {
-	return slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !keep(e) })
-}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -79,7 +80,7 @@ func (v *Survey) skipsCallSite(calls []call) bool {
 		if !isNumbered || len(calls) == 0 {
 			continue
 		}
-		fromOtherSites := filter(calls, func(c call) bool {
+		fromOtherSites := ordered.Filter(calls, func(c call) bool {
 			return strings.Contains(c.Text, function+" call ") && !scenario.MatchCallers(caller, c.Text)
 		})
 		if len(fromOtherSites) == len(calls) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -28,14 +29,14 @@ func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
 // callers of its system call.
 func (v *Survey) Unlocks() (triggers []*scenario.Trigger) {
 	functions := v.functionsOfTrigger()
-	calls := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name && scenario.MatchCallers(v.trigger.Value, c.Text) })
+	calls := ordered.Filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name && scenario.MatchCallers(v.trigger.Value, c.Text) })
 	for _, f := range v.functions {
 		isCaller := slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(f.name) })
 		if isCaller || slices.Contains(functions, f) {
 			triggers = append(triggers, v.atSitesOf(f).Triggers...)
 		}
 	}
-	return filter(triggers, func(t *scenario.Trigger) bool { return strings.Contains(t.Value, "Unlock()") })
+	return ordered.Filter(triggers, func(t *scenario.Trigger) bool { return strings.Contains(t.Value, "Unlock()") })
 }
 
 // functionsOfTrigger returns the functions that the trigger names, or that have its annotation.

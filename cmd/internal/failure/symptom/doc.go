@@ -2,6 +2,5 @@
 // a message with short stacks, and who waits for whom. What is stored, and what -known matches, stays as the run
 // has reported it. [Words] compares the messages of failures.
 //
-// It works from the facts of a failure. Older runtimes, and the failures that they have stored, have only a text.
-// former.go reads the facts from that, and no other code may.
+// It works from the facts of a failure. If only the text of a failure is known, [migrate.Facts] supplies them.
 package symptom

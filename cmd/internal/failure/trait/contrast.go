@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -63,7 +64,7 @@ func (r Run) entered(p Phase) bool { return p == Always || p == r.phase || r.pha
 // count counts the runs that have a trait, and reports whether the trait tells failing runs from passing
 // ones.
 func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
-	lasting := where(passing, func(r Run) bool { return r.outlasts(s) })
+	lasting := ordered.Filter(passing, func(r Run) bool { return r.outlasts(s) })
 	if s.moot || 2*len(lasting) <= len(passing) {
 		return Shared{}, false
 	}
@@ -71,14 +72,14 @@ func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 	if s.Kind == Stack || s.Kind == Loss {
 		phase = AfterRestart
 	}
-	passing = where(lasting, func(r Run) bool { return r.entered(phase) })
+	passing = ordered.Filter(lasting, func(r Run) bool { return r.entered(phase) })
 	if len(passing) == 0 {
 		if s.Request == 0 && (s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack) {
 			return Shared{}, false
 		}
 		passing = lasting
 	}
-	shared := Shared{Sighting: s, Failing: having(failing, s.Trait), Passing: having(passing, s.Trait), OfFailing: len(failing), OfPassing: len(passing)}
+	shared := sharedBy(s, failing, passing)
 	return shared, shared.tells()
 }
 
@@ -109,12 +110,12 @@ func (s Shared) Significant() bool {
 	return chance < byChance
 }
 
-func where(runs []Run, so func(Run) bool) []Run {
-	return slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return !so(r) })
+func sharedBy(s Sighting, failing, passing []Run) Shared {
+	return Shared{Sighting: s, Failing: having(failing, s.Trait), Passing: having(passing, s.Trait), OfFailing: len(failing), OfPassing: len(passing)}
 }
 
 func having(runs []Run, t Trait) int {
-	return len(where(runs, func(r Run) bool { _, has := r.Traits[t]; return has }))
+	return len(ordered.Filter(runs, t.In))
 }
 
 func share(part, all int) float64 { return float64(part) / float64(all) }

@@ -81,14 +81,11 @@ func ContrastNodes(failing, passing []Run) (all []Shared) {
 	if len(failing) == 0 || len(passing) == 0 {
 		return nil
 	}
-	having := func(runs []Run, t Trait) int {
-		return len(where(runs, func(r Run) bool { _, has := r.Traits[t]; return has }))
-	}
 	scores := map[Trait]float64{}
 	for t, s := range failing[0].Traits {
-		shared := Shared{Sighting: s, Failing: having(failing, t), OfFailing: len(failing), Passing: having(passing, t), OfPassing: len(passing)}
-		inFailing := float64(shared.Failing) / float64(len(failing))
-		inPassing := float64(shared.Passing) / float64(len(passing))
+		shared := sharedBy(s, failing, passing)
+		inFailing := share(shared.Failing, len(failing))
+		inPassing := share(shared.Passing, len(passing))
 		if inFailing < nearlyAll || inPassing > mostPassing {
 			continue
 		}
@@ -96,7 +93,7 @@ func ContrastNodes(failing, passing []Run) (all []Shared) {
 		t.Phase = Always
 		everPassing := inPassing
 		if s.Kind != Wait {
-			everPassing = float64(having(passing, t)) / float64(len(passing))
+			everPassing = share(having(passing, t), len(passing))
 		}
 		scores[s.Trait] = inFailing - inPassing - everPassing/4
 		if s.Text == Entered || s.Kind == Arrival { // a branch has led there
@@ -115,9 +112,6 @@ func ContrastNodes(failing, passing []Run) (all []Shared) {
 		return isRepeated
 	})
 }
-
-// IsRare reports whether few passing runs have the trait.
-func (s Shared) IsRare() bool { return float64(s.Passing) <= fewPassing*float64(s.OfPassing) }
 
 // OnePerFunction returns the first [Most] traits that are in different functions, and marks the first as the main one.
 // Of the waits it keeps one, because a report lists them anyway.

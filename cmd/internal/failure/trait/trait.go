@@ -51,6 +51,12 @@ type Trait struct {
 	Phase Phase `json:",omitempty"`
 }
 
+// In reports whether a run has the trait.
+func (t Trait) In(r Run) bool {
+	_, has := r.Traits[t]
+	return has
+}
+
 // Entered is the text of a sighting at the entry of a function.
 const Entered = "is entered"
 

@@ -11,11 +11,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// mostArguments is how many arguments of a call are tried.
+// mostArguments is how many arguments of a request are tried.
 const mostArguments = 6
 
-// argument finds the arguments that a call must have, and the code that it runs only with them. The control is
-// the same call with the first value of one argument.
+// argument finds the arguments that a request must have, and the code that it runs only with them. The control is
+// the same request with the first value of one argument.
 func (q *inquiry) argument(step int) *Cause {
 	if len(q.Confirmed()) > 0 || q.setsTheScene(step) {
 		return nil
@@ -54,14 +54,14 @@ func valueIn(args []wire.Choice, name string) string {
 	return "without " + name
 }
 
-// setsTheScene reports whether a call is the first needed step, and a needed fault follows. Its arguments then say
+// setsTheScene reports whether a request is the first needed step, and a needed fault follows. Its arguments then say
 // what the fault hits, such as a stream with three replicas, and not what is wrong.
 func (q *inquiry) setsTheScene(step int) bool {
 	return step == q.Needed[0] && slices.ContainsFunc(q.Needed, func(i int) bool { return edit.IsFault(q.Scenario.Steps[i]) })
 }
 
-// ownArguments returns the arguments of a call that do not have their first value. It leaves out those that
-// another needed call has too, which mostly name the object that both work on.
+// ownArguments returns the arguments of a request that do not have their first value. It leaves out those that
+// another needed request has too, which mostly name the object that both work on.
 func (q *inquiry) ownArguments(step int) []wire.Choice {
 	args := slices.DeleteFunc(slices.Clone(q.base.Args[step]), func(arg wire.Choice) bool {
 		return arg.Implied || slices.ContainsFunc(q.Needed, func(i int) bool { return i != step && slices.Contains(q.base.Args[i], arg) })
@@ -69,7 +69,7 @@ func (q *inquiry) ownArguments(step int) []wire.Choice {
 	return args[:min(len(args), mostArguments)]
 }
 
-// callsAlike reports whether the calls that succeed in the failing run also succeed in another one. If a call is
+// callsAlike reports whether the requests that succeed in the failing run also succeed in another one. If a request is
 // refused without an argument, that argument only makes it valid.
 func (q *inquiry) callsAlike(other *wire.Played) bool {
 	return other.Refused == nil && !slices.ContainsFunc(other.Failed, func(i int) bool {

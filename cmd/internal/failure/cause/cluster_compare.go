@@ -3,20 +3,11 @@ package cause
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// Same reports whether there is evidence that a failure a and a later failure b are one bug, by the rules in the
-// package's documentation. [Cause.Detail] must have been called for both.
-func Same(a, b *Cause) bool {
-	switch {
-	case !a.Concerns(b.Key):
-		return false
-	case !engine.OfScenario(a.Scenario).Servers:
-		return sameInNodes(a, b)
-	}
+func (ofClusters) same(a, b *Cause) bool {
 	shared, disjoint := compareTraits(a, b)
 	if disjoint || len(b.Foreign(a)) > 0 || most(b.failing, a.unlike) {
 		return false

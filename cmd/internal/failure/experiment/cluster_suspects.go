@@ -15,16 +15,6 @@ import (
 // comparedRuns is how many failing runs are compared with as many passing ones.
 const comparedRuns = 4
 
-// A Sample describes the runs that were compared for suspects.
-type Sample struct {
-	Failing, Passing int
-
-	// The first failing run, from which the suspects have their times:
-	Hash    uint64
-	Acted   []time.Duration
-	Moments []trait.Moment
-}
-
 // findSuspects compares twins by what they do, from the nearest twins on, until some differ.
 func (q *inquiry) findSuspects() {
 	for _, t := range slices.Concat(q.twins, q.furtherTwins()) {

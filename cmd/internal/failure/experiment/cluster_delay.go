@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,7 +23,7 @@ func (q *inquiry) delay(step int) *Cause {
 		return nil
 	}
 	mark := marks[0]
-	triggers := q.base.points(func(p wire.Point) bool {
+	triggers := ordered.Filter(q.base.Trail, func(p wire.Point) bool {
 		return p.Kind == wire.PointTrigger && p.Step == step && p.Machine == mark.Machine && p.At <= mark.At
 	})
 	p, steady := q.probeOf(step)
@@ -170,7 +171,7 @@ func (l *length) lastTurn(trigger wire.Point) (t trail, others []wire.Point) {
 		return l.short <= o.At && o.At < l.enough && o.Stack != 0 && (o.Machine != trigger.Machine || o.Goroutine != trigger.Goroutine)
 	}
 	narrow := func(t trail) {
-		ends := endsOfTurns(t.points(isOther))
+		ends := endsOfTurns(ordered.Filter(t.Trail, isOther))
 		n := sort.Search(len(ends), func(n int) bool { return l.fails(l.until(ends[n])) })
 		if n > 0 {
 			l.short = ends[n-1]
@@ -182,7 +183,7 @@ func (l *length) lastTurn(trigger wire.Point) (t trail, others []wire.Point) {
 	narrow(l.base)
 	t = l.trail(variant{l.Scenario, wire.Experiment{Machine: trigger.Machine, From: l.short, Until: l.enough, Sites: true}})
 	narrow(t)
-	return t, t.points(isOther)
+	return t, ordered.Filter(t.Trail, isOther)
 }
 
 // endsOfTurns returns an instant after each series of points of one goroutine, in order.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -29,19 +30,9 @@ func (q *inquiry) trail(v variant) trail {
 	return trail{Played: new(wire.Played)}
 }
 
-// points returns those that a function selects.
-func (t trail) points(selects func(wire.Point) bool) (points []wire.Point) {
-	for _, p := range t.Trail {
-		if selects(p) {
-			points = append(points, p)
-		}
-	}
-	return points
-}
-
 // acted returns a mark for each machine on which a step has acted.
 func (t trail) acted(step int) []wire.Point {
-	return t.points(func(p wire.Point) bool { return p.Kind == wire.PointActed && p.Step == step })
+	return ordered.Filter(t.Trail, func(p wire.Point) bool { return p.Kind == wire.PointActed && p.Step == step })
 }
 
 // changesDisk reports whether the machine of some mark has changed or synced its disk until an instant.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -25,7 +26,7 @@ type slide struct {
 func (p probe) slideOf(free variant, selects func(wire.Point) bool) *slide {
 	free.Step, free.Point = p.step, wire.NoPoint
 	s := &slide{probe: p, free: free, trail: p.trail(free)}
-	s.points = s.trail.points(func(point wire.Point) bool {
+	s.points = ordered.Filter(s.trail.Trail, func(point wire.Point) bool {
 		return point.Number > 0 && point.Machine == free.Machine && point.At > p.base.armed(p.step) && selects(point)
 	})
 	return s

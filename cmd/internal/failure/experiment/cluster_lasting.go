@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/narrow"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -179,7 +180,7 @@ func (n *narrowing) origin(r narrow.Result, m narrow.Call) []Place {
 	v.Until = m.Began
 	v.Sites = true
 	before := n.trail(v)
-	sites := before.points(func(p wire.Point) bool { return p.Kind == wire.PointSite })
+	sites := ordered.Filter(before.Trail, func(p wire.Point) bool { return p.Kind == wire.PointSite })
 	if len(sites) == 0 {
 		return []Place{sent}
 	}

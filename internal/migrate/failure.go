@@ -1,4 +1,4 @@
-package symptom
+package migrate
 
 import (
 	"regexp"
@@ -7,15 +7,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// This file reads the words of runtimes that report no facts.
-
 var (
-	ofMachine  = regexp.MustCompile(`^(\S+): (.*)`)
-	unanswered = regexp.MustCompile(`^\S+ does not answer(\n|$)`)
-	stalled    = regexp.MustCompile(`has not (returned|exited)|no progress`)
+	machineDetail    = regexp.MustCompile(`^(\S+): (.*)`)
+	unansweredDetail = regexp.MustCompile(`^\S+ does not answer(\n|$)`)
+	stalledDetail    = regexp.MustCompile(`has not (returned|exited)|no progress`)
 )
 
-func formerFacts(key, check, text string) wire.Facts {
+// Facts reads the facts of a failure from its text, for a failure that was stored without them. The check is the one
+// that the failure violates, or "".
+func Facts(key, check, text string) wire.Facts {
 	detail := strings.TrimPrefix(text, "violated: "+key+"\n")
 	if check != "" {
 		detail = strings.TrimPrefix(detail, check+": ")
@@ -24,12 +24,12 @@ func formerFacts(key, check, text string) wire.Facts {
 		Lead:       strings.TrimSuffix(text, detail),
 		Annotation: strings.Contains(text, "ijon: violated: "),
 		Recovered:  strings.Contains(text, "\nthe goroutine had recovered from a panic"),
-		Unanswered: unanswered.MatchString(detail),
+		Unanswered: unansweredDetail.MatchString(detail),
 		Missing:    strings.Contains(detail, " lacks "),
-		Stalled:    stalled.MatchString(detail),
+		Stalled:    stalledDetail.MatchString(detail),
 		Chained:    strings.Contains(text, "\ngoroutine A "),
 	}
-	switch m := ofMachine.FindStringSubmatch(detail); {
+	switch m := machineDetail.FindStringSubmatch(detail); {
 	case m == nil:
 	case check == wire.ExitCheck && m[2] == "panic 2":
 		f.Machine, f.Panicked, f.Lead = m[1], true, f.Lead+m[0]
@@ -41,7 +41,7 @@ func formerFacts(key, check, text string) wire.Facts {
 	return f
 }
 
-// Bare returns that field of the record of a waiter or a known failure, from any runtime.
+// Bare returns that field of the record of a waiter or a known failure, also if the record was stored without it.
 func Bare(r wire.Record) string {
 	switch {
 	case r.Bare != "":

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -46,7 +47,7 @@ func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errn
 	if spare == wire.SpareBrokenPipe { // a connection stays broken
 		until = never
 	}
-	failed := q.base.points(func(p wire.Point) bool {
+	failed := ordered.Filter(q.base.Trail, func(p wire.Point) bool {
 		return from <= p.At && p.At < until && (spare == wire.SpareDiskError || p.Kind == wire.PointSend) &&
 			slices.ContainsFunc(errors, func(e syscall.Errno) bool { return p.Err == e.Error() })
 	})
@@ -84,7 +85,7 @@ func (q *inquiry) lostWrite(step int) *Cause {
 			spared.From = q.base.Acted[i]
 		}
 	}
-	changes := q.base.points(func(p wire.Point) bool {
+	changes := ordered.Filter(q.base.Trail, func(p wire.Point) bool {
 		return isOfDisk(p) && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
 	})
 	culprits, only := q.culprits(step, spared, dataBeforeRenames(unsynced(changes)))
@@ -210,9 +211,7 @@ func whyUnsynced(change wire.Point, trail []wire.Point, cut time.Duration) strin
 // functionsOf returns those of some places, each once.
 func functionsOf(places []Place) (functions []string) {
 	for _, p := range places {
-		if !slices.Contains(functions, p.function()) {
-			functions = append(functions, p.function())
-		}
+		functions = ordered.Add(functions, p.function())
 	}
 	return functions
 }

@@ -50,5 +50,5 @@ type rates struct{ own, any lab.Rate }
 // failures count towards the significance: one bug often fails several checks, and some of them seldom.
 func (t rates) below(high rates, pooled bool) bool {
 	return lab.ClearlyBelow(t.own, high.own) ||
-		pooled && lab.ClearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
+		pooled && lab.ClearlyBelow(t.any, high.any) && t.own.AtMost(3, high.own)
 }
