@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"regexp"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -14,9 +15,16 @@ import (
 // directory differs in the formats of its coverage, and in the names in stats.jsonl.
 const OldestCampaign = 1
 
-// StatsLine returns a line of stats.jsonl with today's names. A line of version 0 has no Format. Any other text is
-// returned as it is, for the caller to decode or refuse.
+// holesOfGoal matches the field Holes if it is a list of strings.
+var holesOfGoal = regexp.MustCompile(`"Holes":(\[(?:"(?:[^"\\]|\\.)*",?)+\])`)
+
+// StatsLine returns a line of stats.jsonl with today's names. A line of version 0 has no Format, and a goal in a line
+// of either version may lack the labels of its holes. Any other text is returned as it is, for the caller to decode or
+// refuse.
 func StatsLine(line []byte) []byte {
+	if !bytes.Contains(line, []byte(`"Labels":`)) {
+		line = holesOfGoal.ReplaceAll(line, []byte(`$0,"Labels":$1`))
+	}
 	var version struct{ Format int }
 	if json.Unmarshal(line, &version) != nil || version.Format != 0 {
 		return line

@@ -1,5 +1,5 @@
-// Package migrate converts what earlier releases have stored to the current formats, so that the
-// other packages know only those.
+// Package migrate converts what earlier releases have stored to the current formats, so that the other packages know
+// only those.
 //
 // The package that owns a format calls one function here, right after it has read the file:
 //
@@ -9,15 +9,50 @@
 //	...
 //	// Parse text, which has the current format.
 //
-// Such a function takes the bytes of a file and returns the bytes that ijongo would write today. It
-// returns anything that is not an old format unchanged, so the caller reports damaged files and
-// newer versions. Where a file has moved or has been split, the function takes the directory, and
-// may return plain records.
+// Most functions take the bytes of a file, and return bytes in the current format. They return anything else
+// unchanged, so the caller reports damaged files and newer versions. Where an old file lacks something, a function
+// returns the missing records.
 //
-// The conversion is in memory: nothing here writes a file. This package imports none of its callers,
-// only internal/base and the runtime. It declares the old records itself, so that a change to a
-// current type cannot change the meaning of an old file.
+// The conversion is in memory: nothing here writes a file. This package imports none of its callers, only
+// internal/base and the runtime.
 //
-// To change a format, raise its version, add the conversion here in a file that is named after the
-// format, and add a sample of the old version to testdata/stored.
+// # Formats
+//
+//	file                         current version    older data, and what converts it
+//
+//	campaign.json                2                  1 has the same fields; see [OldestCampaign]
+//	stats.jsonl                  1                  lines without a version, goals without labels: [StatsLine]
+//	failure.json                 1                  no digests: [CheckUndigested]; no facts: [Facts];
+//	                                                a kept run without its reason: [KeptClass]
+//	timeline.json                2                  1: [Records]; only text: [Timeline]; no field Bare: [Bare]
+//	coverage.json                ijongo profile 3   1, 2, text and its export: [Profile], [CoveragePath]
+//	coverage/inputs.json         ijongo inputs 1    text: [Inputs], [CoveragePath]
+//	coverage/code.json           ijongo code 2      1: [Code]
+//	raw coverage of a process    ijongo coverage 1  transitions without axes: [AddAxes]
+//	objects of a store           2                  1: [StoreObject]
+//	masks                        ijongo masks 3     1 and 2: [Masks]
+//	_ijongo.tar.gz               2                  1 is unpacked as it is, since it brings its own layout
+//	scenario of a cluster        ijongo scenario 1
+//	scenario of nodes            ijongo scenario 2
+//	sidecar                      ijon 1
+//	harmless mutants             ijongo harmless 1
+//	baseline of flaky tests      ijongo baseline 1
+//	manifest.json of a copy      ijongo 1
+//	comment on a saved input     ijongo 1
+//	goal.json                    1
+//	ijongo-bundle.json           1
+//	verdicts on mutants          1
+//	list of written files        1
+//
+// The runtime reads masks, but cannot import this package. So the command converts them, and hands the text to each
+// process that it starts in [wire.Config].
+//
+// Three kinds of old data need a build or a run, and cannot be converted on opening: the former keys of failures
+// ([wire.Outcome]), steps that wait for numbered places (package rewrite), and inputs of a cluster that are bytes
+// (runtime/internal/clusters/schedule).
+//
+// # To change a format
+//
+// Raise its version, add the conversion here, and add a sample of the old version to testdata/stored. Update the table
+// above, and that in docs/reference/formats.md.
 package migrate

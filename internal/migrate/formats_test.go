@@ -88,3 +88,13 @@ func TestTimelineOfACluster(t *testing.T) {
 		t.Errorf("got %#v", got)
 	}
 }
+
+func TestHolesWithoutLabels(t *testing.T) {
+	const holes = `["a = \"]\"","b"]`
+	want := `{"Format":1,"Goals":[{"Holes":` + holes + `,"Labels":` + holes + `}]}`
+	for _, line := range []string{`{"Format":1,"Goals":[{"Holes":` + holes + `}]}`, want} {
+		if got := StatsLine([]byte(line)); string(got) != want {
+			t.Errorf("StatsLine(%s) = %s, want %s", line, got, want)
+		}
+	}
+}

@@ -223,11 +223,7 @@ func (s *search) goals() {
 			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
 		}
 		s.say("goals", text, rank, rank+2)
-		holes := g.Labels
-		if holes == nil { // an earlier release has written the report
-			holes = g.Holes
-		}
-		s.list(row{Label: "goals", Lead: nearestHoles, Items: holes}, holesRank, 8)
+		s.list(row{Label: "goals", Lead: nearestHoles, Items: g.Labels}, holesRank, 8)
 	}
 }
 

@@ -68,7 +68,7 @@ func TestOutageIsNotRoundedUpToATimer(t *testing.T) {
 
 func TestPageRepeatsNoList(t *testing.T) {
 	p := sound()
-	p.Tested.Goals = []tested.Goal{{Name: "lag", Wanted: 2, Holes: []string{"far behind"}}}
+	p.Tested.Goals = []tested.Goal{{Name: "lag", Wanted: 2, Labels: []string{"far behind"}}}
 	for range 6 {
 		p.Steering.Topics = append(p.Steering.Topics, wire.Topic{Name: "rare"})
 	}
