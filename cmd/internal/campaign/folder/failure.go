@@ -94,7 +94,7 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	ParsedScenario *scenario.Scenario // the text Scenario; see Parsed
+	ParsedScenario *scenario.Scenario `json:"-"` // the text Scenario; see Parsed
 
 	Former    string `json:"-"` // the key that earlier releases have given it; see [wire.Outcome.Former]
 	Shrunk    bool   `json:"-"` // by an earlier campaign, to the end, so this one does not shrink it again
