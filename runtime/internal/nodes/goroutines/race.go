@@ -88,7 +88,7 @@ func kindOf(file string) uint8 {
 	inModule, isOwn := strings.CutPrefix(file, rootOf(Available, "internal/nodes/goroutines/host.go"))
 	inGo := strings.TrimPrefix(file, rootOf(runtime.GC, "runtime/mgc.go"))
 	isStandard := crash.Frame{Func: inGo}.Standard()
-	isSeeded := isOwn && strings.HasPrefix(inModule, "seeded/") // that package ranges over the library's maps
+	isSeeded := isOwn && strings.HasPrefix(inModule, "tool/seeded/") // that package ranges over the library's maps
 	touchesBuffers := isOwn && inModule == "internal/nodes/sockets/buffers.go"
 	if before, version, ok := strings.Cut(file, "@v"); ok && !strings.HasPrefix(file, "/") {
 		_, after, _ := strings.Cut(version, "/")
