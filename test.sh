@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the format of all code, vets it, and tests every package and command. It prints how long each stage takes.
+# Checks the format of all code, vets it, and tests every package and command. It prints what each stage costs.
 # With arguments it runs other stages: ./test.sh lint slow
 # CI adds ./test.sh rest and ./test.sh docker. The stages extra, found and releases build real servers.
 set -euo pipefail
@@ -7,10 +7,11 @@ cd "$(dirname "$0")"
 
 stages=(format vet simulator tests)
 rest=(pin lint platforms examples std race browser slow)
-named=(times extra found releases cross docker)
+named=(times extra found releases long cross docker)
 # By default the other examples are only formatted.
 small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./bench/...)
+tags=browser,docker,long # of the tests that only a stage of their own runs
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # A test that is built with -trimpath learns from the environment where the standard library is.
@@ -38,9 +39,9 @@ stage_format() {
 # go install builds the command with the runtime that go.mod requires. Only what is pushed has to pass this.
 stage_pin() { go run ./internal/dev/pin -check; }
 
-stage_vet() { go vet "$no_gc" "${all[@]}"; }
+stage_vet() { go vet "$no_gc" -tags $tags "${all[@]}"; }
 
-stage_lint() { go run "$staticcheck" -tags browser,docker "${all[@]}"; }
+stage_lint() { go run "$staticcheck" -tags $tags "${all[@]}"; }
 
 # The command is built for Windows only to name a container.
 stage_windows() {
@@ -149,11 +150,10 @@ stage_tests() { run_tests "$(declaring '(Test|Example)')" -skip '_Slow$' "$@"; }
 
 stage_race() { run_tests "$(declaring '(Test|Example)' | grep -xFf <(racy))" -race -skip '_Slow$'; }
 
-stage_browser() {
-	pages=(./cmd/internal/report/coverpage ./cmd/internal/report/page)
-	go vet -tags browser ./cmd/internal/report/web/browsertest "${pages[@]}"
-	go test -tags browser -vet=off -run Browser "${pages[@]}"
-}
+stage_browser() { go test -tags browser -vet=off -run Browser ./cmd/internal/report/{coverpage,page}; }
+
+# These tests of the benchmarks check properties of the search on many runs, and take hours.
+stage_long() { go test -tags long -vet=off -timeout 0 -v -run TestLong ./bench; }
 
 # This runs the line that ijongo prints on macOS. It needs a Docker engine, and debootstrap unless IMAGE names a
 # golang image: IMAGE=golang:1.26 ./test.sh docker. With WHOLE=true it follows the tutorial to its end.
@@ -257,10 +257,12 @@ for stage; do
 	fi
 done
 [ $# -gt 0 ] || set -- "${stages[@]}"
-for stage; do
-	echo "== $stage"
-	began=$SECONDS
-	run_stage "$stage"
-	echo "== $stage: ok, $((SECONDS - began)) s"
-done
-echo "== total: $SECONDS s"
+cost='%0R s; of CPU %0U s in programs and %0S s in the kernel' # containers are not counted
+time {
+	for stage; do
+		echo "== $stage"
+		TIMEFORMAT="== $stage: ok, $cost"
+		time { run_stage "$stage"; }
+	done
+	TIMEFORMAT="== total: $cost"
+}
