@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package common has no code. The packages below it serve both nodes and clusters, or the parts of this module that
 // both import, such as the annotations, package scenario and the worker.
 //

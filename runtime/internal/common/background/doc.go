@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package background tells the goroutine of a harness from the goroutines in the background, such as a scheduler
 // that a package starts during its initialization.
 //

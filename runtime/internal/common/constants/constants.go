@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package constants has the names and the limits that the build has found in the code of the servers,
 // and selects those that suit an argument of an operation. They become its rare values (operation.Arg.Rare).
 //

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package draw holds what a run of a library's harness takes from its input in place of chance: streams of
 // numbers, a clock, and an order of pointers. Package seeded gives them to the code under test.
 //

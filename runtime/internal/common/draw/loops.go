@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package draw
 
 // A harness of nodes ends an endless loop from within, since Go cannot stop a goroutine from outside. So the loops of

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package hashing computes hashes that are the same in every process and every release. Stored coverage and
 // the meaning of saved inputs depend on them.
 package hashing

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package narrate completes the timeline of a library harness, so that each event says what it did
 // even if the harness logs nothing.
 //

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package run is the contract between the engine and an executor, which makes the runs of a
 // target in other processes: a request goes in, and an outcome comes out.
 package run

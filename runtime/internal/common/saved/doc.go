@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package saved has what plain go test needs in order to replay the saved failures of any engine, or to fail if it
 // cannot.
 package saved
