@@ -3,6 +3,7 @@
 package calls
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"reflect"
@@ -78,7 +79,7 @@ func (s *session) do(m *op, machine string, lookup func(name string) (string, bo
 	}
 	s.allowLeaving(m)
 	began := s.traffic().now
-	if err = c.run(m, receiver); !errors.As(err, new(spec.NotCalled)) {
+	if err = c.run(m, receiver); !isNotCalled(err) {
 		err = s.judge(err, began)
 	}
 	s.noteWrite(m, c, err)
@@ -87,7 +88,7 @@ func (s *session) do(m *op, machine string, lookup func(name string) (string, bo
 		s.noteValues(m, c)
 		s.noteReshaping(m)
 	}
-	switch ends := m.last().ends() && !errors.As(err, new(spec.NotCalled)); {
+	switch ends := m.last().ends() && !isNotCalled(err); {
 	case m.kind != nil && (ends || isClosed(err)):
 		s.dropHandles(func(h *handle) bool { return h == receiver })
 	case ends:
@@ -199,9 +200,7 @@ func (c *call) results(m *op, receiver reflect.Value) (results []reflect.Value, 
 func (c *call) fail(err error) {
 	c.state.Lock()
 	defer c.state.Unlock()
-	if c.err == nil {
-		c.err = err
-	}
+	c.err = cmp.Or(c.err, err)
 }
 
 // progress returns the number of the call's streams, and its first error.

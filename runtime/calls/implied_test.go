@@ -4,13 +4,11 @@ package calls
 
 import (
 	"context"
-	"errors"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -94,7 +92,7 @@ func TestMethodsThatAreNotCalled(t *testing.T) {
 	} {
 		f.timeout = tt.timeout
 		err := f.do(f.op(tt.op), "a", scenario.Choices{}.Lookup)
-		if err == nil || errors.As(err, new(spec.NotCalled)) == tt.called {
+		if err == nil || isNotCalled(err) == tt.called {
 			t.Errorf("%s returns %#v; want an error that says called = %v", tt.op, err, tt.called)
 		}
 	}

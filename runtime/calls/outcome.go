@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -73,3 +74,6 @@ var closedWords = []string{"closed", "closing", "draining", "shut down", "broken
 func mentions(err error, words []string) bool {
 	return err != nil && view.ContainsOneOf(": "+strings.ToLower(err.Error()), words)
 }
+
+// isNotCalled reports whether a request has failed before it could call the client's method.
+func isNotCalled(err error) bool { return errors.As(err, new(spec.NotCalled)) }

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -248,7 +247,7 @@ func TestCallsOfAStreamTakeTurns(t *testing.T) {
 	<-stream.entered
 	f.timeout = 500 * time.Millisecond // a call gives up its wait after one timeout, and is abandoned after two
 	for _, name := range []string{"WatchStream.CloseSend", "WatchStream.Send"} {
-		if err := do(name); !errors.As(err, new(spec.NotCalled)) {
+		if err := do(name); !isNotCalled(err) {
 			t.Errorf("%s during a Send returns %v", name, err)
 		}
 	}

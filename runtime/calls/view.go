@@ -5,14 +5,12 @@ package calls
 import (
 	"cmp"
 	"context"
-	"errors"
 	"reflect"
 	"slices"
 	"sort"
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -160,7 +158,7 @@ func (w *crawl) read(into *view.Node, m *op, h *handle, args combination, depth 
 			n, result, err = w.answer(m, h, args)
 		}
 	}
-	if errors.As(err, new(spec.NotCalled)) {
+	if isNotCalled(err) {
 		return
 	}
 	switch k := w.kindOf(m.data()[0]); {

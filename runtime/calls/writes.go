@@ -3,12 +3,10 @@
 package calls
 
 import (
-	"errors"
 	"reflect"
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -103,7 +101,7 @@ func (s *session) repeat(st *streak, o *view.Order) (err error) {
 			err = s.newCrawl(machine, o).call(st.op, client, *st.repeated, func(*call, []reflect.Value) error { return nil })
 		}
 		// NotCalled means that a handle among the arguments is gone, which is not the server's failure.
-		if err == nil || errors.As(err, new(spec.NotCalled)) {
+		if err == nil || isNotCalled(err) {
 			return nil
 		}
 		s.HangUp(machine)

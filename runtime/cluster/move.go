@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -258,10 +259,7 @@ func (m *Move) check(servers []string) error {
 }
 
 func (m *Move) operation() spec.Operation {
-	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background, Details: m.details}
-	if o.Weight == 0 {
-		o.Weight = 1
-	}
+	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: cmp.Or(m.Weight, 1), Background: m.Background, Details: m.details}
 	o.Args = make([]operation.Arg, len(m.args))
 	for i, a := range m.args {
 		o.Args[i] = operation.Arg{Name: a.Name, Values: a.Values, Optional: a.Optional, Check: a.Check, Rare: m.rareValues(i)}

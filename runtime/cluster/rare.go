@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -25,10 +26,15 @@ func (m *Move) rareValues(i int) []string {
 // limitsWithin returns the integers next to the servers' limits for an argument such as that of Between.
 // They lie between its least and its greatest value, so the search keeps to the range that the harness has chosen.
 func limitsWithin(a Arg) []string {
-	least, most, ok := rangeOf(a.Values)
-	if !ok || a.Check == nil {
-		return nil
+	var usual []int
+	for _, text := range a.Values {
+		n, err := strconv.Atoi(text)
+		if err != nil || a.Check == nil {
+			return nil
+		}
+		usual = append(usual, n)
 	}
+	least, most := slices.Min(usual), slices.Max(usual)
 	var candidates []string
 	for _, n := range constants.NearLimits([]string{strings.ToLower(a.Name)}, func(constants.Limit) bool { return true }) {
 		if least <= n && n <= most {
@@ -36,21 +42,4 @@ func limitsWithin(a Arg) []string {
 		}
 	}
 	return constants.Select(constants.MostRare, candidates, a.Values, a.Check)
-}
-
-// rangeOf returns the least and the greatest of some values, and reports whether all are integers.
-func rangeOf(values []string) (least, most int, ok bool) {
-	for i, text := range values {
-		n, err := strconv.Atoi(text)
-		if err != nil {
-			return 0, 0, false
-		}
-		if i == 0 || n < least {
-			least = n
-		}
-		if i == 0 || n > most {
-			most = n
-		}
-	}
-	return least, most, true
 }

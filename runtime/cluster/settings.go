@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -55,7 +56,7 @@ func (c *Cluster) Option(name string, values ...string) string {
 
 func (c *Cluster) choose(s scope.Setting) string {
 	switch known := c.spec.Setting(s.Name); {
-	case known != nil && strings.Join(known.Values, "\x00") == strings.Join(s.Values, "\x00"):
+	case known != nil && slices.Equal(known.Values, s.Values):
 		return known.Value
 	case known != nil:
 		c.refuse(fmt.Errorf("setting %q is declared twice, with other values (give each its own name)", s.Name))
@@ -79,9 +80,7 @@ func (c *Cluster) refuse(err error) {
 	if c.described {
 		misused(err)
 	}
-	if c.mistake == nil {
-		c.mistake = err
-	}
+	c.mistake = cmp.Or(c.mistake, err)
 }
 
 // variantsOf returns the clusters of a harness function, and checks the one that each single value makes.

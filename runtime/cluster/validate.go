@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -51,13 +52,9 @@ func (c *Cluster) complete() error {
 	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {
 		return fmt.Errorf("a Grace of %v (write 0 to %v)", c.Grace, maxGrace)
 	}
-	if s.CostLimit = c.CostLimit; c.CostLimit == 0 {
-		s.CostLimit = wire.DefaultCostLimit
-	}
+	s.CostLimit = cmp.Or(c.CostLimit, wire.DefaultCostLimit)
 	s.Recovery, s.MayExit, s.Hear = &c.Recovery, &c.MayExit, c.hear
-	if c.Recovery == 0 {
-		c.Recovery = 30 * time.Second
-	}
+	c.Recovery = cmp.Or(c.Recovery, 30*time.Second)
 	if d, err := time.ParseDuration(os.Getenv(abi.EnvRecovery)); err == nil && d < c.Recovery {
 		c.Recovery = d
 	}

@@ -83,7 +83,7 @@ func (b *bank) whenOpen(do action) action {
 		if !b.opened {
 			o := b.begin(at, "open")
 			o.incidental = true
-			if !b.perform(o, func() (string, error) { return "", b.Open(at.machine, b.Accounts, b.Balance) }) {
+			if !b.attempt(o, func() error { return b.Open(at.machine, b.Accounts, b.Balance) }) {
 				return o
 			}
 			b.opened = true
@@ -116,7 +116,7 @@ func (b *bank) anyTransfer(at route) *op {
 func (b *bank) transfer(at route, t transfer) *op {
 	t.op = b.begin(at, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
 	b.transfers = append(b.transfers, t)
-	b.perform(t.op, func() (string, error) { return "", b.Transfer(at.machine, t.from, t.to, t.amount) })
+	b.attempt(t.op, func() error { return b.Transfer(at.machine, t.from, t.to, t.amount) })
 	b.writables.note(t.op, strconv.Itoa(t.from), func(at route) *op { return b.coveredTransfer(at, t.from, t.to) })
 	b.writables.note(t.op, strconv.Itoa(t.to), func(at route) *op { return b.coveredTransfer(at, t.to, t.from) })
 	return t.op

@@ -54,7 +54,7 @@ type bound struct {
 func (c *counter) increment(at route) *op {
 	o := c.begin(at, "increment")
 	c.possible, c.latest = c.possible+1, o
-	if c.perform(o, func() (string, error) { return "", c.Increment(at.machine) }) {
+	if c.attempt(o, func() error { return c.Increment(at.machine) }) {
 		c.acked = bound{c.acked.n + 1, o}
 	} else if o.rejected() {
 		c.possible--

@@ -142,8 +142,13 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 	}
 	printLine(o)
 	d.count(o)
-	invocation.Complete(o.completion())
+	invocation.Complete(o.outcome())
 	return o.ok()
+}
+
+// attempt is perform for an operation that returns only an error.
+func (d *driver) attempt(o *op, f func() error) bool {
+	return d.perform(o, func() (string, error) { return "", f() })
 }
 
 // waited returns the timeout of an operation, which a demand may have cut short.

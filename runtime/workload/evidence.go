@@ -53,16 +53,6 @@ func (e *evidence) Facts() wire.Facts {
 	return wire.Facts{Missing: slices.ContainsFunc(e.all(), func(w written) bool { return findings[w.value].fate == wire.Lost && w.write.ok() })}
 }
 
-func (o *op) outcome() wire.Result {
-	switch {
-	case o.ok():
-		return wire.Succeeded
-	case o.rejected():
-		return wire.Rejected
-	}
-	return wire.Indeterminate
-}
-
 // about makes a conflict evidence that a read has found some values with a fate.
 func (l *ledger) about(conflict error, fate wire.Fate, read *op, entries ...*entry) error {
 	return &evidence{conflict, l.driver, l.written, func() map[string]finding {

@@ -34,7 +34,7 @@ func (l *ledger) writer(verb string, write func(machine, value string) error) ac
 		e := &entry{value: l.newValue()}
 		e.write = l.begin(at, verb+" "+e.value)
 		l.entries, l.byValue[e.value] = append(l.entries, e), e
-		if l.perform(e.write, func() (string, error) { return "", write(at.machine, e.value) }) {
+		if l.attempt(e.write, func() error { return write(at.machine, e.value) }) {
 			l.acked = append(l.acked, e)
 		}
 		l.violated(checkWritten, l.resurrected(e))

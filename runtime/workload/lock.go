@@ -217,7 +217,7 @@ func (l *lock) renewer(c *claim) action {
 	return func(at route) *op {
 		o := l.begin(at, "renew for "+c.owner)
 		o.incidental = true
-		if l.perform(o, func() (string, error) { return "", l.Renew(at.machine, c.owner) }) {
+		if l.attempt(o, func() error { return l.Renew(at.machine, c.owner) }) {
 			l.lease(c, o)
 			l.hold(c)
 		}
@@ -230,7 +230,7 @@ func (l *lock) releaser(c *claim) action {
 		c.releases++
 		o := l.begin(at, "release for "+c.owner)
 		o.incidental = true
-		if l.perform(o, func() (string, error) { return "", l.Release(at.machine, c.owner) }) {
+		if l.attempt(o, func() error { return l.Release(at.machine, c.owner) }) {
 			c.released = c.ok() // an indeterminate Acquire may still arrive after its release
 		} else if o.rejected() {
 			c.releases, c.refusal = c.releases-1, o

@@ -11,7 +11,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -42,16 +41,6 @@ func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }
 // either, but means that nothing listens.
 func (o *op) declined() bool {
 	return o.rejected() && !errors.Is(o.err, syscall.ECONNREFUSED)
-}
-
-func (o *op) completion() control.Completion {
-	switch {
-	case o.ok():
-		return control.Succeeded
-	case o.rejected():
-		return control.Rejected
-	}
-	return control.Indeterminate
 }
 
 // precedes reports whether o was acknowledged before p began.
@@ -143,4 +132,14 @@ func count(n int, noun string) string {
 		noun += "s"
 	}
 	return fmt.Sprint(n, " ", noun)
+}
+
+func (o *op) outcome() wire.Result {
+	switch {
+	case o.ok():
+		return wire.Succeeded
+	case o.rejected():
+		return wire.Rejected
+	}
+	return wire.Indeterminate
 }

@@ -177,7 +177,7 @@ func (q *queue) drain() error {
 	}
 	summary := "no dequeue has returned " + missing[0].value + andMore(len(missing)-1)
 	keepers := q.keepers()
-	if len(missing) <= len(keepers) && anyOK(last) && (q.AtMostOnce || q.lastAttempt()) {
+	if len(missing) <= len(keepers) && slices.ContainsFunc(last, (*op).ok) && (q.AtMostOnce || q.lastAttempt()) {
 		q.cannotDecide(fmt.Sprintf("%s, but %s may have taken as many (%s)", summary, count(len(keepers), "indeterminate dequeue"), fewerIndeterminate))
 		return nil
 	}
@@ -185,7 +185,3 @@ func (q *queue) drain() error {
 }
 
 const fewerIndeterminate = "return workload.Rejected for an error that cannot have taken a value, or raise Options.Timeout"
-
-func anyOK(ops []*op) bool {
-	return slices.ContainsFunc(ops, (*op).ok)
-}

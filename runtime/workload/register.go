@@ -157,7 +157,7 @@ func (r *register) write(at route, k *key) *op {
 
 func (r *register) store(k *key, a *access, f func() error) {
 	k.history = append(k.history, a)
-	if r.perform(a.op, func() (string, error) { return "", f() }) {
+	if r.attempt(a.op, f) {
 		k.latest = a.value
 	}
 }

@@ -75,7 +75,7 @@ func (s Set) removal(l *ledger) step {
 func (s Set) remove(l *ledger, at route, e *entry) *op {
 	o := l.begin(at, "remove "+e.value)
 	e.removals++
-	if l.perform(o, func() (string, error) { return "", s.Remove(at.machine, e.value) }) && e.removed == nil {
+	if l.attempt(o, func() error { return s.Remove(at.machine, e.value) }) && e.removed == nil {
 		e.removed = o
 	} else if o.rejected() {
 		e.removals--

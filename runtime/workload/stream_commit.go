@@ -32,7 +32,7 @@ func (s *stream) resume(at route, p *partition) *op {
 func (s *stream) commit(at route, p *partition, next int64) *op {
 	o := s.beginIn(p, at, fmt.Sprint("commit offset ", next))
 	p.commits[next] = o
-	if s.perform(o, func() (string, error) { return "", s.Commit(at.machine, p.number, next) }) {
+	if s.attempt(o, func() error { return s.Commit(at.machine, p.number, next) }) {
 		p.committed, p.witness = next, o
 	}
 	if !o.rejected() {

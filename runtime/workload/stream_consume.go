@@ -112,7 +112,7 @@ func (s *stream) deliver(sub *subscription, message Message) {
 	default:
 		m.handled = true
 		o := s.begin(route{&sub.acker, sub.machine}, "ack "+m.value)
-		if s.perform(o, func() (string, error) { return "", message.Ack() }) {
+		if s.attempt(o, func() error { return message.Ack() }) {
 			s.settle(m, o)
 		}
 	}

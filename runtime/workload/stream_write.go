@@ -178,7 +178,7 @@ func (s *stream) finallyRemoves() {
 func (s *stream) delete(at route, r *record) *op {
 	o := s.beginIn(r.partition, at, fmt.Sprint("delete offset ", r.offset))
 	r.deletes, o.incidental = append(r.deletes, o), true
-	if s.perform(o, func() (string, error) { return "", s.Delete(at.machine, r.partition.number, r.offset) }) && r.deleted == nil {
+	if s.attempt(o, func() error { return s.Delete(at.machine, r.partition.number, r.offset) }) && r.deleted == nil {
 		r.deleted = o
 	}
 	return o
@@ -188,7 +188,7 @@ func (s *stream) trim(at route, p *partition, before int64) *op {
 	t, i := &trim{op: s.beginIn(p, at, fmt.Sprint("trim below offset ", before)), before: before}, len(p.trims)
 	p.trims, t.incidental = append(p.trims, t), true
 	p.updateReach(i)
-	if s.perform(t.op, func() (string, error) { return "", s.Trim(at.machine, p.number, before) }) {
+	if s.attempt(t.op, func() error { return s.Trim(at.machine, p.number, before) }) {
 		if p.trimmed == nil || before > p.trimmed.before {
 			p.trimmed = t
 		}

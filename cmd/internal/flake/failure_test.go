@@ -95,7 +95,7 @@ func TestUsual(t *testing.T) {
 func TestHang(t *testing.T) {
 	test := fakes(t, "TestHang")[0]
 	test.Binary.Wall = 300 * time.Millisecond
-	r, err := test.run(t.Context(), Calm(0))
+	r, err := test.run(t.Context(), World{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -49,16 +49,13 @@ type Fork struct {
 	Only Choice // if not empty, the other kinds of choice stay as they are
 }
 
-// Calm returns a world without disturbances.
-func Calm(seed uint64) World { return World{Seed: seed} }
-
 // Draw returns the world of a seed for a test that goes like calm when nothing
 // is disturbed. One seed in eight is calm too. One chooses the order by ranks, as
 // some bugs come up in few other orders. The others have delays, switches or both,
 // few or many, whether the test is short or long.
 func Draw(seed uint64, calm *Run) World {
 	r := rand.New(rand.NewPCG(seed, 0))
-	w := Calm(seed)
+	w := World{Seed: seed}
 	kind := r.IntN(8)
 	if kind == 1 {
 		w.Depth, w.Length = 1+r.IntN(5), max(calm.Points, 1)

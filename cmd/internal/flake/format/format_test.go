@@ -100,7 +100,7 @@ func TestJUnit(t *testing.T) {
 		}},
 	}
 	var b strings.Builder
-	if err := JUnit(&b, trials, again); err != nil {
+	if err := Replays(nil).JUnit(&b, trials, again); err != nil {
 		t.Fatal(err)
 	}
 	const want = `<?xml version="1.0" encoding="UTF-8"?>

@@ -44,12 +44,6 @@ type failure struct {
 	Text    string `xml:",chardata"`
 }
 
-// JUnit writes a suite for each package and a case for each test. The text of a
-// failure says why the test fails and how to run it again.
-func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) error {
-	return Replays(nil).JUnit(w, trials, again)
-}
-
 func (all suites) write(w io.Writer) error {
 	text, err := xml.MarshalIndent(all, "", "\t")
 	if err != nil {

@@ -88,10 +88,11 @@ func (list Replays) GitHub(w io.Writer, root string) error {
 	return nil
 }
 
-// JUnit writes what [JUnit] does, and a case for each replay in the suite of its package.
+// JUnit writes a suite for each package, and a case for each test and each replay. The text of a failure says why
+// the test fails and how to run it again.
 func (list Replays) JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) error {
 	var all suites
-	for _, pkg := range ordered.Groups(trials, func(t *flake.Trial) string { return t.Binary.Package }) {
+	for _, pkg := range byPackage(trials) {
 		all.Suites = append(all.Suites, suiteOf(pkg, again))
 	}
 	for _, r := range list {
@@ -118,4 +119,8 @@ func (s *suite) addReplay(r Replay) {
 	s.Tests++
 	s.wall += r.Wall
 	s.Cases, s.Time = append(s.Cases, c), seconds(s.wall)
+}
+
+func byPackage(trials []*flake.Trial) [][]*flake.Trial {
+	return ordered.Groups(trials, func(t *flake.Trial) string { return t.Binary.Package })
 }

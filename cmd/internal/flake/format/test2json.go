@@ -35,14 +35,9 @@ type events struct {
 // seeds. A finding is the output of its test. A note fails nothing; a test that never ran does.
 func Test2JSON(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) error {
 	e := events{out: json.NewEncoder(w), again: again}
-	for len(trials) > 0 {
-		e.pkg = trials[0].Binary.Package
-		n := slices.IndexFunc(trials, func(t *flake.Trial) bool { return t.Binary.Package != e.pkg })
-		if n < 0 {
-			n = len(trials)
-		}
-		e.writePackage(trials[:n])
-		trials = trials[n:]
+	for _, pkg := range byPackage(trials) {
+		e.pkg = pkg[0].Binary.Package
+		e.writePackage(pkg)
 	}
 	return e.err
 }

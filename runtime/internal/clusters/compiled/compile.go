@@ -276,9 +276,9 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 			c.out.Watch.Values = c.out.Watch.Values || d.Hashed && value != ""
 			c.out.Names = c.out.Names || d.AnyValue && mayName(value)
 			if d.Ranked && value == "" { // the harness has to know the records before the step
-				c.track(Key(d.Name), s.Pos)
+				c.track(monitor.Key(d.Name), s.Pos)
 			}
-			return abi.Trigger{Name: Key(d.Name), Value: Key(value), Group: d.Group}
+			return abi.Trigger{Name: monitor.Key(d.Name), Value: monitor.Key(value), Group: d.Group}
 		}
 	}
 	if len(bins) == 0 {

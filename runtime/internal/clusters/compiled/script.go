@@ -109,12 +109,9 @@ type Target struct {
 	Machines spec.Set
 
 	// If Kind is scenario.Holder, the target is whoever is in some state when the step acts.
-	// Name and Value identify that state, each by its [Key].
+	// Name and Value identify that state, each by its [monitor.Key].
 	Name, Value uint64
 }
-
-// Key returns the hash that stands for the name or the value of a state.
-func Key(text string) uint64 { return monitor.Key(text) }
 
 // Action returns the row for the step's verb in the table of actions.
 func (s *Step) Action() *fault.Action { return &fault.Actions[s.Verb] }

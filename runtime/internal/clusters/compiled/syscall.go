@@ -28,5 +28,5 @@ func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
 		c.fail(s.Pos, "the callers have %d bytes (write at most %d: any may be left out)", len(s.Value), monitor.MaxText)
 	}
 	c.out.Callers = true
-	return abi.Trigger{Name: Key(name), Value: Key(s.Value)}
+	return abi.Trigger{Name: monitor.Key(name), Value: monitor.Key(s.Value)}
 }

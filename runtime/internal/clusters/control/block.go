@@ -82,7 +82,7 @@ type status struct {
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time
 	FaultsEnd time.Duration // or 0, until the last step has acted
-	Accused   uint64        // the compiled.Key of the check that a client has reported as violated
+	Accused   uint64        // the monitor.Key of the check that a client has reported as violated
 }
 
 // Times returns when the steps have acted, as far as the run has got.
@@ -142,18 +142,11 @@ func (b *Block) Want(w *monitor.Wants) {
 // SiteCounts returns how often each site has been visited, since Load or Want.
 func (b *Block) SiteCounts() []uint8 { return b.Sites.Counts[:ijon.NumSites()] }
 
-// SiteRequests returns the latest request that has visited each site since Load or Want, or 0.
-func (b *Block) SiteRequests() []uint16 { return b.Sites.Requests[:ijon.NumSites()] }
-
-// SiteMarks returns abi.MarkServer and abi.MarkGap for each site, since Load or Want.
-func (b *Block) SiteMarks() []uint8 { return b.Sites.Marks[:ijon.NumSites()] }
-
 // forgetSites runs at every step. The compiler turns each of its loops into one clearing of memory.
 func (b *Block) forgetSites() {
-	counts, heard := b.SiteCounts(), b.Sites.Heard[:ijon.NumSites()]
-	requests, marks := b.SiteRequests(), b.SiteMarks()
-	clear(requests)
-	clear(marks)
-	clear(counts)
-	clear(heard)
+	n := ijon.NumSites()
+	clear(b.Sites.Counts[:n])
+	clear(b.Sites.Heard[:n])
+	clear(b.Sites.Requests[:n])
+	clear(b.Sites.Marks[:n])
 }

@@ -74,17 +74,3 @@ func (b *Block) hearAllSites() {
 		b.Sites.Heard[i] = true
 	}
 }
-
-// A SiteSet has a bit for each site.
-type SiteSet [ijon.MaxSites / 64]uint64
-
-// Add reports whether the site is new.
-func (s *SiteSet) Add(site int) bool {
-	word, bit := &s[site/64], uint64(1)<<uint(site%64)
-	absent := *word&bit == 0
-	*word |= bit
-	return absent
-}
-
-// Has reports whether a site is in the set.
-func (s *SiteSet) Has(site int) bool { return s[site/64]>>uint(site%64)&1 != 0 }

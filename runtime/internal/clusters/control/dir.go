@@ -41,7 +41,7 @@ func (d Dir) AppendOverflow(output []byte, machines int) ([]byte, error) {
 	const first, size = unsafe.Offsetof(abi.Shared{}.Output), unsafe.Sizeof(abi.Output{})
 	o := new(abi.Output)
 	for m := 0; m <= machines; m++ {
-		if _, err := file.ReadAt((*[size]byte)(unsafe.Pointer(o))[:], int64(first)+int64(m)*int64(size)); err != nil {
+		if _, err := file.ReadAt(BytesOf(o), int64(first)+int64(m)*int64(size)); err != nil {
 			return nil, err
 		}
 		for _, half := range []uint32{1 - o.Newer, o.Newer} {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -48,7 +49,7 @@ type Experiment struct {
 	Selective   bool
 	Held        uint32
 
-	Errors SiteSet // in a census, the sites at which a function begins to handle an error
+	Errors monitor.SiteSet // in a census, the sites at which a function begins to handle an error
 
 	exceptions int
 	except     [wire.MaxExceptions]uint32

@@ -42,10 +42,7 @@ func (d Dir) WriteFeedback(touched []byte) error {
 		return err
 	}
 	_, err = file.Write(touched)
-	if closed := file.Close(); err == nil {
-		err = closed
-	}
-	return err
+	return cmp.Or(err, file.Close())
 }
 
 // CollectFeedback makes what all processes have touched the feedback of this one. Event says

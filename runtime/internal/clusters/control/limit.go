@@ -33,10 +33,6 @@ type Terms struct {
 // Keys are some numbers, and then zeros.
 type Keys [64]uint64
 
-func (all *Keys) has(key uint64) bool {
-	return slices.Contains(all[:], key)
-}
-
 // An Overrun says what a run was doing when it passed its limit. The zero value is none.
 type Overrun struct {
 	Passed bool
@@ -54,13 +50,13 @@ func (l *Limit) Exceeded(turns uint64) bool {
 // just failed, or "".
 func (l *Limit) Review(turns uint64, healed bool, check string) (cut bool) {
 	first := l.Exceeded(turns)
-	reported := (first || l.Passed) && check != "" && l.Reported.has(monitor.Key(check))
+	reported := (first || l.Passed) && check != "" && slices.Contains(l.Reported[:], monitor.Key(check))
 	if !first && !reported {
 		return false
 	}
 	l.Passed, l.Healed = true, healed
 	l.Check.Set(check)
-	l.Cut = reported || l.Cuts.has(l.Kind())
+	l.Cut = reported || slices.Contains(l.Cuts[:], l.Kind())
 	return l.Cut
 }
 

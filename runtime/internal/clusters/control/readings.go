@@ -3,7 +3,7 @@
 package control
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
@@ -17,7 +17,7 @@ type Readings struct {
 }
 
 type reading struct {
-	check    uint64 // the compiled.Key of its name
+	check    uint64 // the monitor.Key of its name
 	answered spec.Set
 }
 
@@ -36,7 +36,7 @@ func (r *Readings) End(check string, c *abi.Credit) {
 	}
 	if own == nil {
 		own = &r.checks[r.used]
-		own.check = compiled.Key(check)
+		own.check = monitor.Key(check)
 		r.used++
 	}
 	for machine := range c.Answers {
@@ -55,7 +55,7 @@ func (r *Readings) Of(check string) (answered spec.Set, made bool) {
 }
 
 func (r *Readings) find(check string) *reading {
-	key := compiled.Key(check)
+	key := monitor.Key(check)
 	for i := range r.checks[:r.used] {
 		if r.checks[i].check == key {
 			return &r.checks[i]

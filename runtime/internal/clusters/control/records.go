@@ -2,6 +2,8 @@
 
 package control
 
+import "unsafe"
+
 // This file is what the records of the harness mean, beyond package abi.
 
 // FaultsOver is the text of the record with which the recovery begins.
@@ -16,7 +18,7 @@ const (
 // The kinds of record that only package player writes, and only for a script with Spans.
 const (
 	RecordInvoked   = 128 + iota // the operation Step, which the text describes, begins at the machine in the name
-	RecordCompleted              // it has ended; Count is a Completion
+	RecordCompleted              // it has ended; the text is its wire.Result, or "" if other operations replace it
 	RecordTaken                  // the state in the name takes the value in the text
 	RecordUntracked              // its further changes in this process are not recorded
 )
@@ -28,16 +30,6 @@ const RecordWaiters = 144
 // RecordExamined is a kind of record: the examination of a server at the end of a run that has failed. Its
 // numbers differ between equal runs, so the executor replaces all of them by one RecordWaiters.
 const RecordExamined = 145
-
-// A Completion is how an operation has ended.
-type Completion uint32
-
-const (
-	Succeeded Completion = iota
-	Indeterminate
-	Rejected
-	Superseded // by the operations that it makes
-)
 
 // LinkMark separates the machines of an action from the far end of its link, in a record.
 const LinkMark = ">"
@@ -60,3 +52,6 @@ const (
 	GoneOn
 	NotCalled
 )
+
+// BytesOf returns the memory of a value without pointers, which is how such a value passes between processes.
+func BytesOf[T any](v *T) []byte { return unsafe.Slice((*byte)(unsafe.Pointer(v)), unsafe.Sizeof(*v)) }

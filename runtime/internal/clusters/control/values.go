@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -28,7 +27,7 @@ type loggedValue struct {
 
 // Add notes a value of a state, if there is room.
 func (l *ValueLog) Add(state uint64, value string, step int) {
-	key := compiled.Key(value)
+	key := monitor.Key(value)
 	for i := range l.entries[:l.used] {
 		if e := &l.entries[i]; e.state == state && e.key == key {
 			e.step = step
@@ -55,7 +54,7 @@ func (l *ValueLog) MatchedDuring(step int, state uint64, callers string) bool {
 
 func (l *ValueLog) values(name string) (values []string) {
 	for i := range l.entries[:l.used] {
-		if e := &l.entries[i]; e.state == compiled.Key(name) {
+		if e := &l.entries[i]; e.state == monitor.Key(name) {
 			values = append(values, e.text.String())
 		}
 	}

@@ -21,7 +21,7 @@ func (e *Executor) account() *wire.Account {
 	if !e.meter.ran || e.head == nil {
 		return nil
 	}
-	block := control.BlockOf(e.head)
+	block := e.sharedBlock()
 	a := &wire.Account{Machines: e.Roster()[1:], Simulated: time.Duration(e.head.Summary.Now), LongestOutage: e.longestOutage()}
 	if e.meter.from > 0 {
 		a.Simulated -= block.Status.Acted[e.meter.from-1]
@@ -138,8 +138,8 @@ func (e *Executor) countChecks(a *wire.Account, readings *control.Readings) {
 
 // longestOutage returns how long a machine has been down, paused or partitioned in the latest run.
 func (e *Executor) longestOutage() (longest time.Duration) {
-	steps := &control.BlockOf(e.head).Script.Steps
-	for _, f := range e.head.Plan.Faults[:e.head.Plan.Planned] {
+	steps := &e.sharedBlock().Script.Steps
+	for _, f := range e.injected() {
 		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= compiled.RareWindow || !steps[f.Step].Action().Has(fault.Lasting) {
 			continue
 		}

@@ -118,7 +118,7 @@ func emptyCache(limit fork.Size) *snapshotCache {
 // off returns why there are no snapshots, or why the latest was refused, or "".
 func (c *snapshotCache) off() string {
 	if err := cmp.Or(c.disabled, c.refused); err != nil {
-		return strings.TrimPrefix(err.Error(), errNoFork.Error()+": ")
+		return strings.TrimPrefix(err.Error(), fork.ErrRefused.Error()+": ")
 	}
 	return ""
 }

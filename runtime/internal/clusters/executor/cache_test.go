@@ -97,7 +97,7 @@ func TestShelfLeavesTheHostItsReserve(t *testing.T) {
 		t.Errorf("closed %v, with %v", closed, err)
 	}
 	others = 81
-	if err := s.makeRoom(new(fakeSnapshot)); !errors.Is(err, errNoFork) || len(closed) != 3 {
+	if err := s.makeRoom(new(fakeSnapshot)); !errors.Is(err, fork.ErrRefused) || len(closed) != 3 {
 		t.Errorf("closed %v, with %v", closed, err)
 	}
 }

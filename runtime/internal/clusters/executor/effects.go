@@ -29,8 +29,7 @@ type audit struct {
 
 // audit returns the audit of the run that has just ended.
 func (e *Executor) audit(j *compiled.Job) audit {
-	plan := &e.head.Plan
-	return audit{control.BlockOf(e.head), j.Scenario, e.Roster(), plan.Faults[:plan.Planned]}
+	return audit{e.sharedBlock(), j.Scenario, e.Roster(), e.injected()}
 }
 
 // hasRecords reports whether the scenario records the effects of a run. Such a scenario has the line "ready".

@@ -69,7 +69,7 @@ func (e *Executor) begin(j *compiled.Job, prepare func(*control.Block)) (*execut
 func (e *Executor) newExecution() *execution {
 	e.unplayed = 0
 	addCallSites(&e.head.CallSites, &e.callSites)
-	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{}), used: map[uint32]time.Duration{}}
+	e.active = &execution{executor: e, head: e.head, block: e.sharedBlock(), over: make(chan struct{}), used: map[uint32]time.Duration{}}
 	e.active.made = e.active.turns()
 	e.request.Alive(nil) // one request may take several executions, and each has the whole timeout
 	return e.active

@@ -233,7 +233,7 @@ func (e *Executor) serve(request *run.Request, withheld *suspectCrash) (o run.Ou
 	e.limiter.describe(&o)
 	o.Account = e.account()
 	if o.Account != nil {
-		o.Mutants = append(o.Mutants, control.BlockOf(e.head).Mutants.Uses()...)
+		o.Mutants = append(o.Mutants, e.sharedBlock().Mutants.Uses()...)
 	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	if err == nil && o.Unsimulated == "" {
@@ -311,10 +311,10 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	if err := e.takeOver(j); err != nil {
 		return o, err
 	}
-	block, sum := control.BlockOf(e.head), e.head.Summary
+	block, sum := e.sharedBlock(), e.head.Summary
 	played.Acted, played.Failed = block.Status.Times(), block.Status.Failed()
 	played.Workloads, played.Manual = e.workloads, manualRequests(j.Cluster, j.Scenario)
-	played.BeyondLimits = j.Written && e.Scope().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
+	played.BeyondLimits = j.Written && e.Scope().Exceeds(j.Scenario.Steps, e.injected())
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	played.Hash, played.Build = sum.Hash, e.build()
 	if block.Status.Healed {
@@ -403,3 +403,9 @@ func (e *Executor) whole(j *compiled.Job) (*os.ProcessState, error) {
 	}
 	return x.finish()
 }
+
+// sharedBlock returns the control block of the latest run.
+func (e *Executor) sharedBlock() *control.Block { return control.BlockOf(e.head) }
+
+// injected returns the faults of the latest run.
+func (e *Executor) injected() []abi.Fault { return e.head.Plan.Faults[:e.head.Plan.Planned] }

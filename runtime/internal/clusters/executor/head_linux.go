@@ -8,10 +8,10 @@ import (
 	"syscall"
 	"unsafe"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
-
-const headSize = unsafe.Sizeof(abi.Head{})
 
 // mapHead maps the beginning of the memory that the machines of a run share.
 func mapHead(name string) (*abi.Head, error) {
@@ -20,7 +20,7 @@ func mapHead(name string) (*abi.Head, error) {
 		return nil, err
 	}
 	defer file.Close()
-	b, err := syscall.Mmap(int(file.Fd()), 0, int(headSize), syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+	b, err := posix.Map(file, int(unsafe.Sizeof(abi.Head{})))
 	if err != nil {
 		return nil, os.NewSyscallError("mmap", err)
 	}
@@ -28,7 +28,7 @@ func mapHead(name string) (*abi.Head, error) {
 }
 
 func unmapHead(head *abi.Head) error {
-	return os.NewSyscallError("munmap", syscall.Munmap((*[headSize]byte)(unsafe.Pointer(head))[:]))
+	return os.NewSyscallError("munmap", syscall.Munmap(control.BytesOf(head)))
 }
 
 const futexWait, futexWake = 0, 1

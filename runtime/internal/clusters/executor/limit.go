@@ -3,8 +3,8 @@
 package executor
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -46,7 +46,7 @@ func (l *limiter) open(r *run.Request, c *spec.Spec) {
 		copy(l.terms.Cuts[:], l.spent)
 	}
 	for i := range min(len(r.Reported), len(l.terms.Reported)) {
-		l.terms.Reported[i] = compiled.Key(r.Reported[i])
+		l.terms.Reported[i] = monitor.Key(r.Reported[i])
 	}
 }
 

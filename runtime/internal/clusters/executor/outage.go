@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -24,7 +25,7 @@ func (e *Executor) review(o *run.Outcome) error {
 	if e.head == nil || !e.request.Drawn {
 		return nil
 	}
-	status := &control.BlockOf(e.head).Status
+	status := &e.sharedBlock().Status
 	o.Steps, o.Idle = uint64(status.Step), uint64(status.Idle)
 	if o.Failure != nil && status.Hurried {
 		withdraw(o, wire.Dismissed, "after a pause had shortened a shutdown (raise Cluster.Grace)")
@@ -58,7 +59,7 @@ func outageOf(s *compiled.Script) *compiled.Step {
 // excuse says why a correct system may fail as the run has that has just ended, or returns "".
 // Cluster.LongestOutage documents the rule.
 func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) {
-	block := control.BlockOf(e.head)
+	block := e.sharedBlock()
 	step, status := outageOf(&block.Script), &block.Status
 	if step == nil || status.Acted[step.Number] == 0 {
 		return "", nil
@@ -70,7 +71,7 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 		}
 	}
 	lasted := (ended - began).Round(time.Second)
-	switch byClient := f.Check == control.HarnessCheck || status.Accused == compiled.Key(f.Check); {
+	switch byClient := f.Check == control.HarnessCheck || status.Accused == monitor.Key(f.Check); {
 	case lasted <= tolerated || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
 		return "", nil
 	case f.Check == spec.DeadlockCheck: // it has left out the time of the outage

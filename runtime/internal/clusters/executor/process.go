@@ -76,7 +76,7 @@ func (e *Executor) readyProcesses(j *compiled.Job) (play func() (*os.ProcessStat
 
 // stateOf returns how a command has ended, given the error of its Wait. An exit code is no error.
 func stateOf(cmd *exec.Cmd, err error) (*os.ProcessState, error) {
-	if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
+	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
 		return nil, err
 	}
 	return cmd.ProcessState, nil

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -33,7 +32,7 @@ func (e *Executor) firstRace(output []byte) (f *run.Failure, _ []byte) {
 		title := raceCheck + ": " + e.Roster()[r.Machine] + ": " + race.Key()
 		text := title + "\n" + race.Brief()
 		if e.IsKnown(text) || e.IsKnown(ijon.ViolationKey(raceCheck, race.Key())) {
-			control.BlockOf(e.head).Status.Passed.Add(run.Failure{Check: raceCheck, State: race.Key(), Text: race.Brief()})
+			e.sharedBlock().Status.Passed.Add(run.Failure{Check: raceCheck, State: race.Key(), Text: race.Brief()})
 			return title, false
 		}
 		f = &run.Failure{Check: raceCheck, State: race.Key(), Text: text, Facts: &wire.Facts{Lead: raceCheck + ": "}}
@@ -46,7 +45,7 @@ func (e *Executor) firstRace(output []byte) (f *run.Failure, _ []byte) {
 // endAt makes the run that has just ended look as if it had ended earlier.
 func (e *Executor) endAt(at time.Duration) {
 	e.head.Summary.Now = int64(at)
-	acted := &control.BlockOf(e.head).Status.Acted
+	acted := &e.sharedBlock().Status.Acted
 	for i := range acted {
 		if acted[i] > at {
 			acted[i] = 0

@@ -11,16 +11,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/fork"
 )
 
-// errNoFork is wrapped by the error of a run that cannot become a snapshot.
-var errNoFork = fork.ErrRefused
-
 // A snapshot is a run that has been frozen at a pause. Package fork says how.
 type snapshot struct {
 	*fork.Snapshot
 	executor *Executor
 }
 
-// snapshot ends a paused run, and returns it as a snapshot. If the error wraps errNoFork, the
+// snapshot ends a paused run, and returns it as a snapshot. If the error wraps fork.ErrRefused, the
 // run is still paused and can go on.
 func (x *execution) snapshot() (*snapshot, error) {
 	e := x.executor
@@ -85,7 +82,7 @@ func (s *snapshot) branch() (x *execution, err error) {
 // place. That is x if it cannot become a snapshot; the cache notes why.
 func (x *execution) keep(key string) (*execution, error) {
 	s, err := x.snapshot()
-	if errors.Is(err, errNoFork) {
+	if errors.Is(err, fork.ErrRefused) {
 		return x, nil
 	}
 	if err != nil {

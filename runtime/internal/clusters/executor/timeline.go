@@ -36,8 +36,7 @@ func (e *Executor) readLog(j *compiled.Job, output []byte) (t runLog, err error)
 
 // ended returns the run that has just ended. It is valid until the next one begins.
 func (e *Executor) ended(j *compiled.Job, output []byte) *timeline.Run {
-	plan := &e.head.Plan
-	return &timeline.Run{Output: output, Names: e.Roster(), Scenario: j.Scenario, Injected: plan.Faults[:plan.Planned], End: time.Duration(e.head.Summary.Now)}
+	return &timeline.Run{Output: output, Names: e.Roster(), Scenario: j.Scenario, Injected: e.injected(), End: time.Duration(e.head.Summary.Now)}
 }
 
 // trace returns the timeline of the run that has just ended, and its spans if they are asked for.

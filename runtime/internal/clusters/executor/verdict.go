@@ -45,7 +45,7 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if failure != nil && e.unsimulated != "" {
 		failure.Text += "\nin this run " + e.unsimulated
 	}
-	block := control.BlockOf(e.head)
+	block := e.sharedBlock()
 	status := &block.Status
 	e.limiter.ended(&block.Limit, e.head.Summary.Turns, status.Healed, failure != nil)
 	e.workloads, e.passed = status.Tally.Workloads(failure != nil), nil
@@ -87,7 +87,7 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 			f.Facts.Recovered = true
 		}
 	}
-	if f.Check == control.HarnessCheck && control.BlockOf(e.head).Status.Violator.Has(0) {
+	if f.Check == control.HarnessCheck && e.sharedBlock().Status.Violator.Has(0) {
 		f.Check, f.Text = control.AnnotationCheck, "not on "+spec.HarnessName
 	}
 	if f.State == "" && f.Check == control.ExitCheck {

@@ -170,7 +170,7 @@ func (e *Executor) newLearner() *view.Learner {
 
 // teachCalls gives a learner the calls of the latest simple run.
 func (e *Executor) teachCalls(l *view.Learner) {
-	b := control.BlockOf(e.head)
+	b := e.sharedBlock()
 	for i := range b.Script.Length {
 		if b.Status.Results[i].Status == operation.Succeeded {
 			name, effects := e.Operations[b.Script.Steps[i].Amount].Name, b.Effects(i)

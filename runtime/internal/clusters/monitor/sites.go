@@ -30,16 +30,25 @@ func SiteKey(site int) uint64 {
 	return Key(string(appendSiteName(name[:0], site)))
 }
 
-type siteSet [ijon.MaxSites / 64]uint64
+// A SiteSet has a bit for each site.
+type SiteSet [ijon.MaxSites / 64]uint64
 
-func (s *siteSet) add(site int)      { s[site/64] |= 1 << uint(site%64) }
-func (s *siteSet) has(site int) bool { return s[site/64]>>uint(site%64)&1 != 0 }
+// Add reports whether the site is new.
+func (s *SiteSet) Add(site int) bool {
+	word, bit := &s[site/64], uint64(1)<<uint(site%64)
+	absent := *word&bit == 0
+	*word |= bit
+	return absent
+}
+
+// Has reports whether a site is in the set.
+func (s *SiteSet) Has(site int) bool { return s[site/64]>>uint(site%64)&1 != 0 }
 
 // wantedSites are those that may claim the open step.
 type wantedSites struct {
 	some   bool
-	wanted siteSet
-	passed siteSet // the harness's own code has visited them
+	wanted SiteSet
+	passed SiteSet // the harness's own code has visited them
 }
 
 func (w *wantedSites) set(sites []int32) {
@@ -48,7 +57,7 @@ func (w *wantedSites) set(sites []int32) {
 	}
 	w.some = len(sites) > 0
 	for _, site := range sites {
-		w.wanted.add(int(site))
+		w.wanted.Add(int(site))
 	}
 }
 
@@ -59,11 +68,11 @@ func (w *wantedSites) set(sites []int32) {
 // step, because in the replay the trigger would come at the first.
 func (m *Monitor) SeeSite(t *abi.Trigger, site int, at Moment, inLibrary func() bool) {
 	w := &m.sites
-	if !w.wanted.has(site) || at.Clients && w.passed.has(site) {
+	if !w.wanted.Has(site) || at.Clients && w.passed.Has(site) {
 		return
 	}
 	if at.Clients && !inLibrary() {
-		w.passed.add(site)
+		w.passed.Add(site)
 		return
 	}
 	var name [16]byte

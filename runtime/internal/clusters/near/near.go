@@ -3,6 +3,7 @@
 package near
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -108,9 +109,7 @@ func (n *Neighborhood) retime() {
 			step.At, step.Relative = waited.Round(100*time.Microsecond), true
 		}
 	}
-	if s.Timeout == 0 {
-		s.Timeout = timeout
-	}
+	s.Timeout = cmp.Or(s.Timeout, timeout)
 }
 
 // placeWeight returns the factor for an edit at a step or just before it. If a step has had trouble, what it

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
@@ -27,7 +26,7 @@ func (r *reporter) diskCall(call int, stack uint64) {
 	if seen.Value == "" {
 		return
 	}
-	t, v := &r.plan.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value)}
+	t, v := &r.plan.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value)}
 	m, l := r.log()
 	if r.plan.Watch.Census {
 		l.count(&v, seen, stack)

@@ -5,7 +5,6 @@ package player
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
@@ -14,7 +13,7 @@ import (
 // awaitingAnother returns a reporter that knows the stack 1, and whose step waits for other callers.
 func awaitingAnother() *reporter {
 	r := &reporter{plan: new(abi.Plan), block: new(control.Block), stacks: map[uint64]string{1: "wal.sync from kv.save call 2"}}
-	r.plan.Trigger.Name = compiled.Key(monitor.CallersName(abi.DiskCalls[0]))
+	r.plan.Trigger.Name = monitor.Key(monitor.CallersName(abi.DiskCalls[0]))
 	r.block.Script.Steps[0].Callers.Set("wal.sync from kv.save call 3")
 	return r
 }

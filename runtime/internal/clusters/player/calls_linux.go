@@ -62,7 +62,7 @@ func awaitCue(deadline time.Duration) { syscall.Syscall(abi.Trap, abi.OpAwait, u
 // giveCue ends awaitCue, if that blocks.
 func giveCue() { syscall.Syscall(abi.Trap, abi.OpCue, 0, 0) }
 
-// markMain says that the goroutine runs the main function of its machine. An older simulator ignores that.
+// markMain says that the goroutine runs the main function of its machine.
 func markMain() { syscall.Syscall(abi.Trap, abi.OpMain, 0, 0) }
 
 // record adds to the output of the run, in no simulated time.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -20,13 +21,13 @@ import (
 
 // reached has the sites that each machine of this process has recorded in the epoch of its visitLog.
 // It is not on the heap, and a run that is no census does not touch its pages.
-var reached [1 + spec.MaxMachines]control.SiteSet
+var reached [1 + spec.MaxMachines]monitor.SiteSet
 
 // countSite records a machine's first visit of a site in an epoch, and notes each as its latest.
 func (r *reporter) countSite(m int, l *visitLog, site int) {
 	c := &r.block.Census
 	if l.epoch != 1+c.Epoch {
-		l.epoch, reached[m] = 1+c.Epoch, control.SiteSet{}
+		l.epoch, reached[m] = 1+c.Epoch, monitor.SiteSet{}
 	}
 	c.Latest[m].Add(control.SiteVisit{Site: site, At: Now()})
 	if reached[m].Add(site) {
@@ -44,7 +45,7 @@ func (r *reporter) noteCall(m, call int, callers string, stack uint64) {
 // recordStack records the traceback of the current system call, whose stack has a hash.
 func recordStack(hash uint64) {
 	text := traceback[:runtime.Stack(traceback[:], false)]
-	record(abi.Record{Kind: control.RecordStack, Count: uint32(hash)}, "", *(*string)(unsafe.Pointer(&text)))
+	record(abi.Record{Kind: control.RecordStack, Count: uint32(hash)}, "", unsafe.String(&text[0], len(text)))
 }
 
 // maxTraceback bounds that of all goroutines of a machine, in bytes.

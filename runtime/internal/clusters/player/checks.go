@@ -19,7 +19,8 @@ func Checks(c *spec.Spec) []string {
 		names = append(names, setupCheck)
 	}
 	if len(c.Views) > 0 {
-		names = append(names, answeredCheck, machinesCheck, leaderCheck, restartCheck, faultsCheck)
+		names = append(names, answeredCheck)
+		names = append(names, ViewChecks...)
 	}
 	for _, p := range c.Patterns {
 		switch {

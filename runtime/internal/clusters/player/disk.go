@@ -3,6 +3,7 @@
 package player
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -113,8 +114,5 @@ func writeAt(name string, data []byte, at int) error {
 		return err
 	}
 	_, err = file.WriteAt(data, int64(at))
-	if closed := file.Close(); err == nil {
-		err = closed
-	}
-	return err
+	return cmp.Or(err, file.Close())
 }

@@ -174,7 +174,7 @@ func (h *Harness) checkWaits(locks, requests bool) {
 			must(askForExamination(m, round >= provesFrom))
 		}
 		earlier := h.answers
-		h.answers = [1 + spec.MaxMachines]*waits.Examination{}
+		clear(h.answers[:])
 		time.Sleep(answerTime)
 		for _, m := range suspects.Numbers() {
 			e := h.answers[m]

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // history records the operations of clients and the changes of states, in a run whose script asks
@@ -84,13 +85,13 @@ func Invoke(what, machine string) Invocation {
 
 // Complete records how the operation has ended. The latest line of the harness has to be the one
 // that tells a reader.
-func (i Invocation) Complete(how control.Completion) {
+func (i Invocation) Complete(result wire.Result) {
 	if history.wanted {
-		recordAside(abi.Record{Kind: control.RecordCompleted, Step: int32(i), Count: uint32(how)}, "", "")
+		recordAside(abi.Record{Kind: control.RecordCompleted, Step: int32(i)}, "", string(result))
 	}
 }
 
 // Supersede is the first call of a request whose workload reports its own operations. Those replace the request.
-func Supersede() { history.latest.Complete(control.Superseded) }
+func Supersede() { history.latest.Complete("") }
 
 func recordAside(r abi.Record, name, text string) { aside(func() { record(r, name, text) }) }

@@ -43,10 +43,10 @@ func journalValues(causes []any) {
 
 // journalOf returns the part of a journal that an error has.
 func journalOf(err error) (part wire.Journal) {
-	if e := Evidence(nil); errors.As(err, &e) {
+	if e, ok := errors.AsType[Evidence](err); ok {
 		part.Values = e.Values()
 	}
-	if c := Cyclic(nil); errors.As(err, &c) {
+	if c, ok := errors.AsType[Cyclic](err); ok {
 		part.Cycle = c.Cycle()
 	}
 	return part

@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
@@ -50,10 +50,6 @@ const (
 	waivesAll
 )
 
-func (r *obligationReport) bytes() []byte {
-	return (*[unsafe.Sizeof(*r)]byte)(unsafe.Pointer(r))[:]
-}
-
 // reportObligation is ijon.World.Monitor in each process of a run.
 func reportObligation(o ijon.Obligation) {
 	r := obligationReport{Visit: abi.Visit{By: o.By}, id: o.ID, key: o.Key}
@@ -75,13 +71,13 @@ func reportObligation(o ijon.Obligation) {
 func (r *obligationReport) send(pos string) {
 	var room [320]byte
 	r.Call = obligationCall
-	report(append(append(room[:0], r.bytes()...), pos...))
+	report(append(append(room[:0], control.BytesOf(r)...), pos...))
 }
 
 // obliged takes the report of a machine if it is about an obligation, and says whether it was.
 func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	var r obligationReport
-	pos := message[copy(r.bytes(), message):]
+	pos := message[copy(control.BytesOf(&r), message):]
 	if r.Call != obligationCall {
 		return false
 	}

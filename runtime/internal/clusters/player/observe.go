@@ -22,6 +22,7 @@ func observe(oneProcess bool) *reporter {
 	dir := control.OwnDir()
 	plan, err := share(nil)
 	must(err)
+	block := control.BlockOf(control.HeadOf(plan))
 	counters := ijon.Counters()
 	clear(counters)
 	ijon.Enable()
@@ -43,16 +44,16 @@ func observe(oneProcess bool) *reporter {
 	if plan.Watch.Annotations {
 		ijon.Trace(traceLine)
 	}
-	beginHistory(control.BlockOf(control.HeadOf(plan)).Script.Spans)
+	beginHistory(block.Script.Spans)
 	if machine, _ := Machine(); machine > 0 || oneProcess { // the clients may share code with the servers
-		ijon.Run{}.Mutate(&control.BlockOf(control.HeadOf(plan)).Mutants)
+		ijon.Run{}.Mutate(&block.Mutants)
 	}
 	r := watchStates(plan, oneProcess)
 	os.Getenv(abi.EnvRun) // its lock takes simulated time, without which recorded runs would not repeat
 	ending := false
 	run.PassKnownAnnotations(func(v *ijon.Violation) {
 		// Only the first is recorded, as an annotation in a loop would fill the timeline.
-		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
+		if !ending && block.Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
 			record(abi.Record{Kind: abi.RecordSaid}, "", v.Error())
 		}
 	})
@@ -60,7 +61,7 @@ func observe(oneProcess bool) *reporter {
 		if ending {
 			select {} // what happens on a dying machine does not count
 		}
-		stop(v, control.BlockOf(control.HeadOf(plan)))
+		stop(v, block)
 	})
 	must(last(func() func() {
 		ending = true
@@ -74,7 +75,7 @@ func observe(oneProcess bool) *reporter {
 			if plan.Watch.Census {
 				recordGoroutines(plan, began)
 			}
-			if control.BlockOf(control.HeadOf(plan)).Status.Healed {
+			if block.Status.Healed {
 				recordExamination(dir)
 			}
 			must(dir.WriteFeedback(all))

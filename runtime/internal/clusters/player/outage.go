@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 )
 
 // outages are the faults of steps that may last much longer than the rest of the run. All that waits
@@ -114,6 +115,6 @@ func (h *Harness) NoteViolated(check string) {
 		return
 	}
 	if m, _ := Machine(); m == 0 {
-		h.block.Status.Accused = compiled.Key(check)
+		h.block.Status.Accused = monitor.Key(check)
 	}
 }

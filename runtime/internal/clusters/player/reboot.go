@@ -69,11 +69,8 @@ func emptyDir(root, dir string, volumes []string) error {
 	}
 	entries, err := os.ReadDir(root + dir)
 	for i := 0; i < len(entries) && err == nil; i++ {
-		name, hasVolume := dir+"/"+entries[i].Name(), false
-		for _, volume := range volumes {
-			hasVolume = hasVolume || isBelowOneOf(volume, []string{name})
-		}
-		if hasVolume {
+		name := dir + "/" + entries[i].Name()
+		if slices.ContainsFunc(volumes, func(volume string) bool { return strings.HasPrefix(volume+"/", name+"/") }) {
 			err = emptyDir(root, name, volumes)
 		} else {
 			err = posix.RemoveAll(root + name)

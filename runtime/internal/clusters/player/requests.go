@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // setupCheck fails if a function of Setup has not returned nil by the end of the recovery.
@@ -102,7 +102,7 @@ func (h *Harness) call(c *request) {
 		h.awaitChange(compiled.Forever)
 	}
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
-	began, how := Now(), control.Succeeded
+	began, how := Now(), wire.Succeeded
 	turns := control.TurnsMade(h.head)
 	invocation := Invoke(c.Name, c.machine)
 	switch err := h.attempt(c).(type) {
@@ -111,19 +111,19 @@ func (h *Harness) call(c *request) {
 		result.Succeed(now-began, control.TurnsMade(h.head)-turns)
 		h.Succeeded(now)
 		h.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
-		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
+		lifecycle(text)
 	case spec.NotCalled:
 		result.Fail(err.Error())
-		how = control.Rejected
-		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": not called, as "+err.Error())
+		how = wire.Rejected
+		lifecycle(text + ": not called, as " + err.Error())
 		h.noteNotCalled(c, err)
 	default:
 		message := err.Error()
 		if result.Fail(message); !c.OfWorkload {
 			h.block.Status.Tally.Errors.Count(message)
 		}
-		how = control.Indeterminate
-		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": "+message)
+		how = wire.Indeterminate
+		lifecycle(text + ": " + message)
 	}
 	invocation.Complete(how)
 	h.finished(c)
@@ -176,12 +176,8 @@ func (m *requests) followsMaker(c *request) bool {
 
 // finished notes that a request has returned.
 func (h *Harness) finished(c *request) {
-	for i := range h.running {
-		if h.running[i] == c {
-			h.running = append(h.running[:i], h.running[i+1:]...)
-			break
-		}
-	}
+	i := slices.Index(h.running, c)
+	h.running = slices.Delete(h.running, i, i+1)
 	if len(c.Makes) > 0 {
 		h.notify()
 	}

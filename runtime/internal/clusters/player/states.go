@@ -151,7 +151,7 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 
 // visitFor is reporter.visit for a new record that only the harness sees. Its machine has gone on.
 func (h *Harness) visitFor(m int, at time.Duration, seen ijon.NamedVisit) {
-	t, v := &h.shared.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value), Changed: true}
+	t, v := &h.shared.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value), Changed: true}
 	if h.script.Watch.Census && m > 0 {
 		record(abi.Record{Kind: abi.RecordChanged, Machine: uint8(m), At: int64(at)}, seen.Name, seen.Value)
 	}
@@ -200,7 +200,7 @@ func (h *Harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 		if h.script.Watch.Census {
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
-		visit := abi.Visit{Name: compiled.Key(v.Name), Value: compiled.Key(v.Value)}
+		visit := abi.Visit{Name: monitor.Key(v.Name), Value: monitor.Key(v.Value)}
 		h.block.Monitor.See(&visit, &v, monitor.Moment{Step: h.block.Status.Step})
 		fires = fires || s != nil && matches(&s.Trigger, &visit)
 	}

@@ -34,7 +34,7 @@ func (r *reporter) beginTrail() {
 		must(onCalls(nil))
 		return
 	}
-	recordedStacks = [len(recordedStacks)]uint32{}
+	clear(recordedStacks[:])
 	must(onCalls(r.systemCall))
 }
 
@@ -170,9 +170,9 @@ func recordPoint(r abi.Record, c abi.Call, site int) {
 	head.NameSize = int32(copy(pointText[headSize:len(pointText)/2], c.Name))
 	size := headSize + int(head.NameSize)
 	size += copy(pointText[size:], c.To)
-	copy(pointText[:], (*[headSize]byte)(unsafe.Pointer(&head))[:])
+	copy(pointText[:], control.BytesOf(&head))
 	text := pointText[:size]
-	record(r, c.Kind, *(*string)(unsafe.Pointer(&text)))
+	record(r, c.Kind, unsafe.String(&text[0], len(text)))
 }
 
 // cueAtPoint is cue for the step that an experiment moves. The step's own trigger still stops machines for a

@@ -3,11 +3,11 @@
 package player
 
 import (
+	"encoding/binary"
 	"slices"
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
@@ -96,7 +96,7 @@ func (r *reporter) hear(v ijon.Visit) {
 }
 
 func (r *reporter) visit(seen ijon.NamedVisit) {
-	t, v := &r.plan.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value), By: seen.By}
+	t, v := &r.plan.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value), By: seen.By}
 	m, l := r.log()
 	if m < 0 {
 		return
@@ -111,7 +111,7 @@ func (r *reporter) visit(seen ijon.NamedVisit) {
 	s := visitReport{Visit: v, rank: seen.Rank, named: v.Value}
 	if r.block.Script.Names && (v.Name == t.Name || r.tracked(v.Name)) {
 		if seen.Named != "" {
-			s.named, seen.Value = compiled.Key(seen.Named), seen.Named
+			s.named, seen.Value = monitor.Key(seen.Named), seen.Named
 		}
 		r.block.Values.Add(v.Name, seen.Value, r.block.Status.Step)
 	}
@@ -220,7 +220,7 @@ func (s *visitReport) head() []byte {
 func (s visitReport) report() {
 	message := s.head()
 	for _, bin := range s.bins {
-		message = append(message, byte(bin), byte(bin>>8), byte(bin>>16), byte(bin>>24))
+		message = binary.LittleEndian.AppendUint32(message, uint32(bin))
 	}
 	report(message)
 }
@@ -228,7 +228,7 @@ func (s visitReport) report() {
 func parseVisit(message string) *visitReport {
 	s := new(visitReport)
 	for b := message[copy(s.head(), message):]; len(b) >= 4; b = b[4:] {
-		s.bins = append(s.bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
+		s.bins = append(s.bins, int(int32(binary.LittleEndian.Uint32([]byte(b[:4])))))
 	}
 	return s
 }

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
@@ -35,7 +35,7 @@ func worldOf(plan *abi.Plan) *ijon.World {
 			m, _ := Machine()
 			return uint64(Now())*(1+spec.MaxMachines) + uint64(m)
 		},
-		Awaits: func(name string) bool { return plan.Trigger.Name != 0 && plan.Trigger.Name == compiled.Key(name) },
+		Awaits: func(name string) bool { return plan.Trigger.Name != 0 && plan.Trigger.Name == monitor.Key(name) },
 		Injected: func(details ijon.Details) bool {
 			m, _ := Machine()
 			excused := m > 0 && injected(plan.Faults[:plan.Planned], m, int64(Now()), details)

@@ -98,12 +98,7 @@ const MaxText = 128
 
 // OperationIndex returns that of the first operation with a name, or -1.
 func (s *Spec) OperationIndex(name string) int {
-	for i := range s.Operations {
-		if s.Operations[i].Name == name {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Name == name })
 }
 
 // OperationNames returns those of all operations.

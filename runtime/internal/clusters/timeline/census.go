@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"path"
 	"strings"
-	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
@@ -48,7 +47,7 @@ func (t *transcript) censusFrame(f *abi.Record, r wire.Record) {
 	switch r.Kind = censusKinds[f.Kind]; f.Kind {
 	case control.RecordReached, control.RecordLastSite:
 		var reach control.Reach
-		copy((*[unsafe.Sizeof(reach)]byte)(unsafe.Pointer(&reach))[:], r.Text)
+		copy(control.BytesOf(&reach), r.Text)
 		s := ijon.Sites()[f.Count]
 		r.Name, r.Text, r.Pos, r.Site = s.Func, s.After, s.Pos, s.Kind
 		r.Request, r.Stack = int(reach.Request), t.census.hashes[reach.Stack]

@@ -32,7 +32,7 @@ func LastFault(output []byte) (kind, report string) {
 // the run is about a panic from which a server has recovered.
 func RecoveredPanic(output []byte) (function, stack string) {
 	var panicked, violated int64
-	Frames(output, func(string) {}, func(r *abi.Record, _, text string) {
+	eachRecord(output, func(r *abi.Record, _, text string) {
 		if r.Kind == abi.RecordPanic && violated == 0 {
 			panicked, stack = r.At, text
 		} else if r.Kind == abi.RecordViolation {
@@ -49,7 +49,7 @@ func RecoveredPanic(output []byte) (function, stack string) {
 // MainOf returns where the main function of a machine was when another goroutine ended its last process, or nil.
 func MainOf(output []byte, machine string, names spec.Roster) (stack []wire.Frame) {
 	text := ""
-	Frames(output, func(string) {}, func(r *abi.Record, name, _ string) {
+	eachRecord(output, func(r *abi.Record, name, _ string) {
 		if r.Kind == abi.RecordMain && names[r.Machine] == machine {
 			text = name
 		} else if r.Kind == abi.RecordLifecycle && r.Count == control.MachineUp && name == machine {

@@ -3,8 +3,7 @@
 package timeline
 
 import (
-	"unsafe"
-
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
@@ -47,6 +46,6 @@ func JudgeRaces(output []byte, judge RaceJudge) (judged []byte) {
 
 func appendRecord(output []byte, r abi.Record, name, text string) []byte {
 	r.NameSize, r.TextSize = uint16(len(name)), uint32(len(text))
-	output = append(output, (*[unsafe.Sizeof(r)]byte)(unsafe.Pointer(&r))[:]...)
+	output = append(output, control.BytesOf(&r)...)
 	return append(append(output, name...), text...)
 }

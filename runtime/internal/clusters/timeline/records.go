@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
@@ -67,7 +66,6 @@ func Read(output []byte, names spec.Roster, s *scenario.Scenario) *transcript {
 // Frames calls one function for each record in output, and the other for the text between them
 // and for reports of crashes.
 func Frames(output []byte, between func(string), each func(r *abi.Record, name, text string)) {
-	const size = int(unsafe.Sizeof(abi.Record{}))
 	for len(output) > 0 {
 		at := bytes.Index(output, []byte(abi.RecordMark))
 		if at < 0 {
@@ -78,7 +76,7 @@ func Frames(output []byte, between func(string), each func(r *abi.Record, name, 
 		}
 		var r abi.Record
 		output = output[at:]
-		output = output[copy((*[size]byte)(unsafe.Pointer(&r))[:], output):]
+		output = output[copy(control.BytesOf(&r), output):]
 		n := int(r.NameSize) + int(r.TextSize)
 		if r.Kind == 0 || n > len(output) { // the end, or a process was killed while it wrote
 			return
@@ -227,4 +225,9 @@ func (t *transcript) MissedStep(values *control.ValueLog) *wire.Mistake {
 func InOrder(records []wire.Record) []wire.Record {
 	slices.SortStableFunc(records, func(a, b wire.Record) int { return cmp.Compare(a.At, b.At) })
 	return records
+}
+
+// eachRecord is [Frames] without the text between the records.
+func eachRecord(output []byte, each func(r *abi.Record, name, text string)) {
+	Frames(output, func(string) {}, each)
 }

@@ -104,7 +104,7 @@ func (r *Run) recorded() (spans []wire.Span) {
 			}
 		}
 	}
-	Frames(r.Output, func(string) {}, func(f *abi.Record, name, text string) {
+	eachRecord(r.Output, func(f *abi.Record, name, text string) {
 		at, lifecycle := time.Duration(f.At), f.Kind == abi.RecordLifecycle
 		switch {
 		case lifecycle && f.Count == control.MachineDown:
@@ -156,16 +156,11 @@ func (r *Run) crash(machine string, began, ended time.Duration) string {
 	return verb
 }
 
-// results has the completions that leave a span.
-var results = map[control.Completion]wire.Result{
-	control.Succeeded: wire.Succeeded, control.Indeterminate: wire.Indeterminate, control.Rejected: wire.Rejected,
-}
-
 // Operations returns the spans of those that the harness has recorded, in order of their beginnings.
 func (r *Run) Operations() []wire.Span {
 	var spans []wire.Span
 	running, line := map[int32]int{}, ""
-	Frames(r.Output, func(string) {}, func(f *abi.Record, name, text string) {
+	eachRecord(r.Output, func(f *abi.Record, name, text string) {
 		switch i, runs := running[f.Step]; {
 		case f.Kind == control.RecordInvoked:
 			running[f.Step] = len(spans)
@@ -174,7 +169,7 @@ func (r *Run) Operations() []wire.Span {
 				Text: text + " at " + name + ": running", Result: wire.Indeterminate})
 		case f.Kind == control.RecordCompleted && runs:
 			delete(running, f.Step)
-			spans[i].Until, spans[i].Result, spans[i].Text = time.Duration(f.At), results[control.Completion(f.Count)], line
+			spans[i].Until, spans[i].Result, spans[i].Text = time.Duration(f.At), wire.Result(text), line
 		case f.Machine == 0 && (f.Kind == abi.RecordPrinted || f.Kind == abi.RecordLifecycle):
 			line = strings.TrimSuffix(text, "\n")
 		}
@@ -186,7 +181,7 @@ func (r *Run) Operations() []wire.Span {
 func (r *Run) States() []wire.Span {
 	var spans []wire.Span
 	held := make([]map[string]int, len(r.Names)) // the indexes of those that last
-	Frames(r.Output, func(string) {}, func(f *abi.Record, name, text string) {
+	eachRecord(r.Output, func(f *abi.Record, name, text string) {
 		at, m := time.Duration(f.At), int(f.Machine)
 		switch {
 		case f.Kind == abi.RecordLifecycle && f.Count == control.MachineDown:

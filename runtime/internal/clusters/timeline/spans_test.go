@@ -92,14 +92,14 @@ func TestOperations(t *testing.T) {
 	invoke := func(n int32, at int64, what string) string {
 		return named(abi.Record{Kind: control.RecordInvoked, Step: n, At: at}, "a", what)
 	}
-	complete := func(n int32, at int64, how control.Completion, line string) string {
+	complete := func(n int32, at int64, result wire.Result, line string) string {
 		return frame(abi.RecordPrinted, 0, time.Duration(at), line+"\n") + frame(abi.RecordPrinted, 1, time.Duration(at), "of a server\n") +
-			named(abi.Record{Kind: control.RecordCompleted, Step: n, At: at, Count: uint32(how)}, "", "")
+			named(abi.Record{Kind: control.RecordCompleted, Step: n, At: at}, "", string(result))
 	}
 	r := &Run{End: 10 * time.Second, Names: spec.Roster{spec.HarnessName, "a"}}
-	r.Output = []byte(invoke(1, sec, "write k = v1") + invoke(2, 2*sec, "read k") + complete(2, 3*sec, control.Rejected, "#2") +
-		complete(1, 4*sec, control.Succeeded, "#1") + invoke(3, 5*sec, "write") + complete(3, 5*sec, control.Superseded, "") +
-		invoke(4, 5*sec, "write k = v2") + complete(4, 6*sec, control.Indeterminate, "#3") + complete(3, 6*sec, control.Succeeded, "write on a returns") +
+	r.Output = []byte(invoke(1, sec, "write k = v1") + invoke(2, 2*sec, "read k") + complete(2, 3*sec, wire.Rejected, "#2") +
+		complete(1, 4*sec, wire.Succeeded, "#1") + invoke(3, 5*sec, "write") + complete(3, 5*sec, "", "") +
+		invoke(4, 5*sec, "write k = v2") + complete(4, 6*sec, wire.Indeterminate, "#3") + complete(3, 6*sec, wire.Succeeded, "write on a returns") +
 		invoke(5, 7*sec, "read k"))
 	checkSpans(t, r.Operations(), `
 1s-4s operation a write ok| #1

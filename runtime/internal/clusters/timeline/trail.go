@@ -9,7 +9,6 @@ import (
 	"strings"
 	"syscall"
 	"time"
-	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
@@ -21,7 +20,7 @@ import (
 // of output its stack.
 func (t *transcript) point(f *abi.Record, kind, text string) {
 	var head control.PointHead
-	text = text[copy((*[unsafe.Sizeof(head)]byte)(unsafe.Pointer(&head))[:], text):]
+	text = text[copy(control.BytesOf(&head), text):]
 	p := wire.Point{
 		At: time.Duration(f.At), Kind: kind, Machine: t.names[f.Machine], Goroutine: head.Goroutine, Number: int(f.Step),
 		Name: text[:head.NameSize], To: text[head.NameSize:], Stack: t.census.hashes[f.Count], Hash: f.Count,

@@ -29,7 +29,6 @@ var (
 )
 
 // Await returns when all other goroutines are blocked, or when the real clock reaches end.
-// It needs Go 1.26.
 func Await(end time.Time) {
 	goroutinesMu.Lock()
 	defer goroutinesMu.Unlock()

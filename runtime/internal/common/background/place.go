@@ -5,7 +5,6 @@ package background
 import (
 	"sync/atomic"
 	"time"
-	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
@@ -14,36 +13,33 @@ import (
 type Place struct {
 	draw.Cause
 
-	isEarly uint32 // 1 if the place has run before Exclude
-	next    *Place // in the list of early places
+	isEarly atomic.Bool // the place has run before Exclude
+	next    *Place      // in the list of early places
 }
 
 var (
-	excluding uint32         // 1 while Exclude is in effect
-	lastEarly unsafe.Pointer // the head of the list of early places, which like that of package draw must have no lock
+	excluding atomic.Bool           // Exclude is in effect
+	lastEarly atomic.Pointer[Place] // the head of the list of early places, which like that of package draw must have no lock
 )
-
-func isExcluding() bool   { return atomic.LoadUint32(&excluding) == 1 }
-func earlyPlaces() *Place { return (*Place)(atomic.LoadPointer(&lastEarly)) }
 
 // Exclude waits until the goroutines in the background are blocked, so that their start does not race with the first
 // run. Until undo is called, only the goroutine of the harness counts as running the nodes.
 func Exclude() (undo func()) {
 	const patience = time.Second // a goroutine may never block
-	if earlyPlaces() != nil {
+	if lastEarly.Load() != nil {
 		Await(time.Now().Add(patience))
 	}
-	atomic.StoreUint32(&excluding, 1)
-	return func() { atomic.StoreUint32(&excluding, 0) }
+	excluding.Store(true)
+	return func() { excluding.Store(false) }
 }
 
 // IsExcluded reports whether the calling goroutine is known to run no node.
-func IsExcluded() bool { return isExcluding() && !draw.Scheduled() && !IsHarness() }
+func IsExcluded() bool { return excluding.Load() && !draw.Scheduled() && !IsHarness() }
 
 // Starts notes that the place starts a goroutine or a timer. That is a mistake only if a node does it.
 func (p *Place) Starts() {
 	switch {
-	case !isExcluding():
+	case !excluding.Load():
 		p.noteEarly()
 	case IsExcluded():
 		p.Ran()
@@ -54,7 +50,7 @@ func (p *Place) Starts() {
 
 // Selects notes that Go's scheduler makes a choice at the place.
 func (p *Place) Selects() {
-	if isExcluding() {
+	if excluding.Load() {
 		p.Cause.Selects()
 	} else {
 		p.noteEarly()
@@ -62,13 +58,13 @@ func (p *Place) Selects() {
 }
 
 func (p *Place) noteEarly() {
-	isFirst := atomic.LoadUint32(&p.isEarly) == 0 && atomic.CompareAndSwapUint32(&p.isEarly, 0, 1)
+	isFirst := !p.isEarly.Load() && p.isEarly.CompareAndSwap(false, true)
 	if !isFirst {
 		return
 	}
 	for {
-		p.next = earlyPlaces()
-		if atomic.CompareAndSwapPointer(&lastEarly, unsafe.Pointer(p.next), unsafe.Pointer(p)) {
+		p.next = lastEarly.Load()
+		if lastEarly.CompareAndSwap(p.next, p) {
 			return
 		}
 	}
@@ -77,8 +73,8 @@ func (p *Place) noteEarly() {
 // Causes is like [draw.Causes]. A place that has run only before [Exclude] is mostly harmless, so it is among
 // them only once two runs of one input have differed.
 func Causes(runsDiffer bool) []string {
-	if runsDiffer || !isExcluding() {
-		for p := earlyPlaces(); p != nil; p = p.next {
+	if runsDiffer || !excluding.Load() {
+		for p := lastEarly.Load(); p != nil; p = p.next {
 			p.Ran()
 		}
 	}

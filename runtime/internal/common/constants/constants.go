@@ -8,7 +8,7 @@
 package constants
 
 import (
-	"sort"
+	"slices"
 	"strings"
 )
 
@@ -42,7 +42,7 @@ func NearLimits(words []string, suits func(Limit) bool) (near []int) {
 			candidates = append(candidates, candidate{limit.Value, sharedWords(limit.Label, words)})
 		}
 	}
-	sort.SliceStable(candidates, func(i, j int) bool { return candidates[i].shared > candidates[j].shared })
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return b.shared - a.shared })
 	seen := map[int]bool{}
 	for _, c := range candidates {
 		for _, n := range [...]int{c.value, c.value + 1, c.value - 1} {
@@ -66,15 +66,11 @@ func sharedWords(label string, words []string) (n int) {
 
 // Select returns the first n candidates that check accepts, and that are not among the usual values.
 func Select(n int, candidates, usual []string, check func(string) error) (rare []string) {
-	taken := map[string]bool{}
-	for _, value := range usual {
-		taken[value] = true
-	}
 	for _, value := range candidates {
 		if len(rare) == n {
 			break
 		}
-		if !taken[value] && check(value) == nil {
+		if !slices.Contains(usual, value) && check(value) == nil {
 			rare = append(rare, value)
 		}
 	}

@@ -1,5 +1,3 @@
-//go:build go1.26
-
 // Package counts adds up the records in which runs, processes and searches report what they have done.
 //
 // A record is a struct with exported fields. Numbers are added, booleans are or-ed, and the first text that is

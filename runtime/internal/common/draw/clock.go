@@ -18,10 +18,10 @@ var firstYear = time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC)
 // generators of IDs, and it has passed, so the real clock never reaches it.
 var earlyYear = time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-var earlyDates flag
+var earlyDates atomic.Bool
 
 // SetEarlyDates says whether runs begin in the year 2025, and not in 2100. Call it before [Seed] and [StartOf].
-func SetEarlyDates(on bool) { earlyDates.set(on) }
+func SetEarlyDates(on bool) { earlyDates.Store(on) }
 
 // clock is the time of the run. The nodes share it, apart from nodeClock.
 var clock runClock
@@ -39,7 +39,7 @@ type runClock struct {
 func StartOf(seed uint64) time.Time {
 	const year = 365 * 24 * time.Hour
 	first := firstYear
-	if earlyDates.isSet() {
+	if earlyDates.Load() {
 		first = earlyYear
 	}
 	return first.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
@@ -57,10 +57,10 @@ func (c *runClock) reset(seed uint64) {
 
 // advance lets time pass, and returns the time since the start of the run. The caller has the lock.
 func (c *runClock) advance(d time.Duration) time.Duration {
-	if d > 0 && !isAside() {
+	if d > 0 && !IsAside() {
 		c.elapsed += d
 	}
-	now := c.elapsed + time.Duration(atomic.LoadInt64(&nodeClock))
+	now := c.elapsed + time.Duration(nodeClock.Load())
 	timerHasFired := !c.timerDue.IsZero() && time.Until(c.timerDue) <= 0
 	if timerHasFired {
 		// Code that has waited for a real timer must see that the time has passed.
@@ -86,7 +86,7 @@ func (s *Stream) Now() time.Time {
 
 // IsOwn reports whether t has been computed from the clock of a run.
 func IsOwn(t time.Time) bool {
-	if earlyDates.isSet() {
+	if earlyDates.Load() {
 		return t.After(earliestEarly) && !isReal(t)
 	}
 	return t.After(earliestOwn) && !hasMonotonicReading(t)

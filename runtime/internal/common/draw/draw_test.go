@@ -99,7 +99,7 @@ func TestClock(t *testing.T) {
 }
 
 func TestCausesAreListedOnce(t *testing.T) {
-	lastCause = nil
+	lastCause.Store(nil)
 	list := []Cause{{Pos: "b"}, {Pos: "a"}, {Pos: "never"}}
 	for _, i := range []int{0, 1, 0} {
 		list[i].Ran()

@@ -8,10 +8,10 @@ import (
 )
 
 // nodeClock is the time that a harness of nodes has let pass on the current node. It is 0 for other harnesses.
-var nodeClock int64
+var nodeClock atomic.Int64
 
 // SetClock sets the time that has passed on the current node. Readings and sleeps add to it.
-func SetClock(d time.Duration) { atomic.StoreInt64(&nodeClock, int64(d)) }
+func SetClock(d time.Duration) { nodeClock.Store(int64(d)) }
 
 // TimeOf returns the time of a node on which d has passed, in a run with the given seed. It takes no time itself.
 func TimeOf(seed uint64, d time.Duration) time.Time {
@@ -26,9 +26,6 @@ func Elapsed() time.Duration {
 	defer clock.mu.Unlock()
 	return clock.elapsed
 }
-
-// IsAside reports whether the current code runs only for a timeline, and so must not change the run.
-func IsAside() bool { return isAside() }
 
 // NodeSleeps, if set, lets the running node sleep while the others go on, and reports whether it has. Only the
 // goroutine of the harness may use it.

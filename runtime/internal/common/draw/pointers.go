@@ -20,10 +20,10 @@ type numbering struct {
 func (n *numbering) reset() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for i, p := range n.list {
+	for _, p := range n.list {
 		delete(n.numbers, p)
-		n.list[i] = nil
 	}
+	clear(n.list)
 	n.list = n.list[:0]
 }
 
@@ -31,7 +31,7 @@ func (n *numbering) reset() {
 func AddPointer(p unsafe.Pointer) {
 	pointers.mu.Lock()
 	defer pointers.mu.Unlock()
-	if pointers.numbers[p] == 0 && !isAside() {
+	if pointers.numbers[p] == 0 && !IsAside() {
 		pointers.list = append(pointers.list, p)
 		pointers.numbers[p] = len(pointers.list)
 	}

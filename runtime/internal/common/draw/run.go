@@ -12,36 +12,36 @@ import (
 // Nodes is the number of nodes that have streams of their own.
 const Nodes = 64
 
-// current is the latest run. Its numbers are read and written atomically.
+// current is the latest run.
 var current struct {
-	seed    uint64
-	number  uint64 // counts the calls of Seed
-	asides  uint64 // numbers that were drawn aside
-	on      uint32 // 1 from Begin to End
-	node    uint32
-	aside   int32  // how many calls of BeginAside have not ended
-	resumed uint32 // 1 if the run continues from a snapshot
+	seed    atomic.Uint64
+	number  atomic.Uint64 // counts the calls of Seed
+	asides  atomic.Uint64 // numbers that were drawn aside
+	on      atomic.Bool   // from Begin to End
+	node    atomic.Uint32
+	aside   atomic.Int32 // how many calls of BeginAside have not ended
+	resumed atomic.Bool  // the run continues from a snapshot
 
 	mu       sync.Mutex // guards what follows
 	streams  []*Stream  // from which the run has drawn
 	cleanups []func()
 }
 
-// wanted is 1 if the program has a stream. Other programs pay nothing for a run.
-var wanted uint32
+// wanted is set if the program has a stream. Other programs pay nothing for a run.
+var wanted atomic.Bool
 
 // Wanted reports whether any code of the program takes numbers from its runs.
-func Wanted() bool { return atomic.LoadUint32(&wanted) == 1 }
+func Wanted() bool { return wanted.Load() }
 
 // On reports whether a run is in progress.
-func On() bool { return atomic.LoadUint32(&current.on) == 1 }
+func On() bool { return current.on.Load() }
 
 // Begin starts a run.
 func Begin(seed uint64) {
 	if !Wanted() {
 		return
 	}
-	atomic.StoreUint32(&current.on, 1)
+	current.on.Store(true)
 	Seed(seed)
 }
 
@@ -52,12 +52,12 @@ func Seed(seed uint64) {
 	}
 	current.mu.Lock()
 	defer current.mu.Unlock()
-	atomic.AddUint64(&current.number, 1)
-	atomic.StoreUint64(&current.seed, seed)
-	atomic.StoreUint64(&current.asides, 0)
-	atomic.StoreUint32(&current.node, 0)
-	atomic.StoreInt32(&current.aside, 0)
-	atomic.StoreUint32(&current.resumed, 0)
+	current.number.Add(1)
+	current.seed.Store(seed)
+	current.asides.Store(0)
+	current.node.Store(0)
+	current.aside.Store(0)
+	current.resumed.Store(false)
 	for _, s := range current.streams {
 		s.reset()
 	}
@@ -77,7 +77,7 @@ func End() {
 		f()
 	}
 	current.cleanups = current.cleanups[:0]
-	atomic.StoreUint32(&current.on, 0)
+	current.on.Store(false)
 	SetInNode(false) // a node may have panicked
 }
 
@@ -93,62 +93,63 @@ func Run() uint64 {
 	if !On() {
 		return 0
 	}
-	return atomic.LoadUint64(&current.number)
+	return current.number.Load()
 }
 
 // Resumed reports whether the run continues from a snapshot.
-func Resumed() bool { return atomic.LoadUint32(&current.resumed) == 1 }
+func Resumed() bool { return current.resumed.Load() }
 
 // SetNode selects the node whose streams are used. It is less than [Nodes].
 func SetNode(node uint32) {
 	if On() {
-		atomic.StoreUint32(&current.node, node)
+		current.node.Store(node)
 	}
 }
 
 // Node returns the node that [SetNode] has selected.
-func Node() uint32 { return atomic.LoadUint32(&current.node) }
+func Node() uint32 { return current.node.Load() }
 
 // BeginAside starts work that only some runs of an input do, such as logging. Until [EndAside], no stream
 // advances and no time passes, so the rest of the run is the same without that work.
 func BeginAside() {
 	if On() {
-		atomic.AddInt32(&current.aside, 1)
+		current.aside.Add(1)
 	}
 }
 
 // EndAside ends what [BeginAside] has started.
 func EndAside() {
-	if isAside() {
-		atomic.AddInt32(&current.aside, -1)
+	if IsAside() {
+		current.aside.Add(-1)
 	}
 }
 
-func isAside() bool { return atomic.LoadInt32(&current.aside) > 0 }
+// IsAside reports whether the current code runs only for a timeline, and so must not change the run.
+func IsAside() bool { return current.aside.Load() > 0 }
 
 // A Stream has the numbers of one place in the code.
 type Stream struct {
 	key    uint64
-	listed uint32 // 1 if it is among current.streams
+	listed atomic.Bool // it is among current.streams
 	drawn  [Nodes]uint32
 }
 
 // NewStream returns the stream of the place that key identifies.
 func NewStream(key uint64) *Stream {
-	atomic.StoreUint32(&wanted, 1)
+	wanted.Store(true)
 	return &Stream{key: key}
 }
 
 // Next returns the next number for the current node. Call it only during a run.
 func (s *Stream) Next() uint64 {
-	h := hashing.Fold(atomic.LoadUint64(&current.seed), s.key)
-	if isAside() {
-		return hashing.Fold(^h, atomic.AddUint64(&current.asides, 1))
+	h := hashing.Fold(current.seed.Load(), s.key)
+	if IsAside() {
+		return hashing.Fold(^h, current.asides.Add(1))
 	}
-	if atomic.LoadUint32(&s.listed) == 0 {
+	if !s.listed.Load() {
 		s.list()
 	}
-	node := atomic.LoadUint32(&current.node)
+	node := current.node.Load()
 	n := atomic.AddUint32(&s.drawn[node], 1)
 	return hashing.Fold(h, uint64(node)<<32|uint64(n))
 }
@@ -156,13 +157,13 @@ func (s *Stream) Next() uint64 {
 func (s *Stream) list() {
 	current.mu.Lock()
 	defer current.mu.Unlock()
-	if atomic.CompareAndSwapUint32(&s.listed, 0, 1) {
+	if s.listed.CompareAndSwap(false, true) {
 		current.streams = append(current.streams, s)
 	}
 }
 
 func (s *Stream) reset() {
-	atomic.StoreUint32(&s.listed, 0)
+	s.listed.Store(false)
 	copyCounts(&s.drawn, &[Nodes]uint32{})
 }
 

@@ -2,20 +2,17 @@
 
 package draw
 
-import (
-	"sync/atomic"
-	"unsafe"
-)
+import "sync/atomic"
 
 // scheduled is set while package goroutines runs a node.
-var scheduled flag
+var scheduled atomic.Bool
 
 // SetScheduled says whether the simulator's scheduler runs the code under test. Goroutines, select and package time
 // are then deterministic by themselves.
-func SetScheduled(on bool) { scheduled.set(on) }
+func SetScheduled(on bool) { scheduled.Store(on) }
 
 // Scheduled reports what [SetScheduled] has said.
-func Scheduled() bool { return scheduled.isSet() }
+func Scheduled() bool { return scheduled.Load() }
 
 // KeepsTime reports whether the code under test is to read the clock of this package.
 func KeepsTime() bool { return On() && !Scheduled() }
@@ -31,16 +28,16 @@ func (c *Cause) Selects() {
 func (c *Cause) Starts() {
 	if !Scheduled() {
 		c.Ran()
-		atomic.CompareAndSwapPointer(&started, nil, unsafe.Pointer(c))
+		started.CompareAndSwap(nil, c)
 	}
 }
 
-var started unsafe.Pointer
+var started atomic.Pointer[Cause]
 
 // TakeStarted returns the first place that has started a real goroutine or timer since the previous call, or nil.
 func TakeStarted() *Cause {
-	if atomic.LoadPointer(&started) == nil { // much cheaper than a swap
+	if started.Load() == nil { // much cheaper than a swap
 		return nil
 	}
-	return (*Cause)(atomic.SwapPointer(&started, nil))
+	return started.Swap(nil)
 }

@@ -3,7 +3,6 @@
 package draw
 
 import (
-	"sync/atomic"
 	"time"
 	"unsafe"
 )
@@ -24,8 +23,8 @@ type savedStream struct {
 
 // Save records the state of the run.
 func (s *Snapshot) Save() {
-	s.seed = atomic.LoadUint64(&current.seed)
-	s.node = atomic.LoadUint32(&current.node)
+	s.seed = current.seed.Load()
+	s.node = current.node.Load()
 
 	current.mu.Lock()
 	s.streams = s.streams[:0]
@@ -51,7 +50,7 @@ func (s *Snapshot) Restore(moved func(unsafe.Pointer) unsafe.Pointer) {
 	}
 	Seed(s.seed)
 	SetNode(s.node)
-	atomic.StoreUint32(&current.resumed, 1)
+	current.resumed.Store(true)
 	for i := range s.streams {
 		saved := &s.streams[i]
 		saved.stream.list()

@@ -39,7 +39,7 @@ func Typed(h uint64, v reflect.Value, follow bool) uint64 {
 
 // Text folds a string into h.
 func Text(h uint64, s string) uint64 {
-	for i := 0; i < len(s); i++ {
+	for i := range len(s) {
 		h = (h ^ uint64(s[i])) * 0x100000001B3
 	}
 	return Fold(h, uint64(len(s)))
@@ -65,12 +65,12 @@ func Value(h uint64, v reflect.Value, follow bool) uint64 {
 	case reflect.String:
 		return Text(h, v.String())
 	case reflect.Struct:
-		for i := 0; i < v.NumField(); i++ {
+		for i := range v.NumField() {
 			h = Value(h, v.Field(i), false)
 		}
 		return h
 	case reflect.Array:
-		for i := 0; i < v.Len(); i++ {
+		for i := range v.Len() {
 			h = Value(h, v.Index(i), false)
 		}
 		return h
@@ -88,7 +88,7 @@ func reference(h uint64, v reflect.Value, follow bool) uint64 {
 		return h
 	case v.IsNil():
 		return Fold(h, 0)
-	case follow && v.Kind() == reflect.Ptr:
+	case follow && v.Kind() == reflect.Pointer:
 		return Value(Fold(h, 1), v.Elem(), false)
 	}
 	return Fold(h, 1)

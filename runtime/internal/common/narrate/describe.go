@@ -5,7 +5,7 @@ package narrate
 import (
 	"fmt"
 	"reflect"
-	"sort"
+	"slices"
 	"strings"
 )
 
@@ -19,7 +19,7 @@ const (
 
 // describe returns a message on one line: the result of its String method, or else its type and
 // its nonzero fields. Unlike %v it prints no addresses, which would differ between runs.
-func describe(msg interface{}) string {
+func describe(msg any) string {
 	v := reflect.ValueOf(msg)
 	text := format(v, maxDepth)
 	if target := reflect.Indirect(v); target.Kind() == reflect.Struct && !isStringer(v) {
@@ -36,7 +36,7 @@ func describe(msg interface{}) string {
 }
 
 func isStringer(v reflect.Value) bool {
-	return v.CanInterface() && v.Type().Implements(reflect.TypeOf((*fmt.Stringer)(nil)).Elem())
+	return v.CanInterface() && v.Type().Implements(reflect.TypeFor[fmt.Stringer]())
 }
 
 func format(v reflect.Value, depth int) string {
@@ -51,7 +51,7 @@ func format(v reflect.Value, depth int) string {
 	switch v.Kind() {
 	case reflect.Interface:
 		return format(v.Elem(), depth)
-	case reflect.Ptr:
+	case reflect.Pointer:
 		return format(v.Elem(), depth-1)
 	case reflect.Struct:
 		return formatStruct(v, depth-1)
@@ -67,7 +67,7 @@ func format(v reflect.Value, depth int) string {
 
 func formatStruct(v reflect.Value, depth int) string {
 	var fields []string
-	for i := 0; i < v.NumField(); i++ {
+	for i := range v.NumField() {
 		f := v.Field(i)
 		isEnum := reflect.Int <= f.Kind() && f.Kind() <= reflect.Uint64 && isStringer(f) // its zero has a name
 		if !f.IsZero() || isEnum {
@@ -111,7 +111,7 @@ func formatMap(v reflect.Value, depth int) string {
 	for it := v.MapRange(); it.Next(); {
 		elements = append(elements, format(it.Key(), depth)+":"+format(it.Value(), depth))
 	}
-	sort.Strings(elements)
+	slices.Sort(elements)
 	return bracket(elements)
 }
 

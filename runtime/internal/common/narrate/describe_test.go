@@ -19,7 +19,7 @@ func TestDescribe(t *testing.T) {
 	term := 2
 	cycle := new(vote)
 	cycle.next = cycle
-	for want, msg := range map[string]interface{}{
+	for want, msg := range map[string]any{
 		"nil":                               (*vote)(nil),
 		`""`:                                "",
 		"a b":                               "a\n\tb",

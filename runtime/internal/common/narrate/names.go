@@ -2,7 +2,10 @@
 
 package narrate
 
-import "strconv"
+import (
+	"slices"
+	"strconv"
+)
 
 // A harness identifies a node in up to three ways:
 //
@@ -152,10 +155,8 @@ func (t *Timeline) firstNumber() (int, bool) {
 		return 1, numbers[t.size] && t.canCountFrom(1, numbers)
 	}
 	first := differences[0]
-	for _, d := range differences {
-		if d != first {
-			return 0, false // the assumption is wrong, as when the harness passes the sender to ijon.Node
-		}
+	if slices.Min(differences) != slices.Max(differences) {
+		return 0, false // the assumption is wrong, as when the harness passes the sender to ijon.Node
 	}
 	return first, t.canCountFrom(first, numbers)
 }

@@ -4,6 +4,7 @@ package narrate
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 
@@ -81,7 +82,7 @@ func On() bool { return current != nil && !current.typed }
 type Captioner interface{ LogsItsCaptions() }
 
 // Describe returns a value on one line, without changing the run.
-func Describe(value interface{}) (text string) {
+func Describe(value any) (text string) {
 	defer ijon.Hide()() // a timeline must not change which races a run has
 	ijon.Run{}.KeepRandom(func() { text = describe(value) })
 	return text
@@ -95,7 +96,7 @@ func Event(kind string, picked int) {
 }
 
 // Message records what a network of the given size does with a message.
-func Message(a Action, size, from, to int, msg interface{}) {
+func Message(a Action, size, from, to int, msg any) {
 	text := Describe(msg) // now, because the receiver may change it
 	current.update(func(e *event) {
 		current.size = size
@@ -122,12 +123,9 @@ func (t *Timeline) log(line string) {
 
 func (t *Timeline) enter(node int) {
 	t.update(func(e *event) {
-		for _, n := range e.nodes {
-			if n == node {
-				return
-			}
+		if !slices.Contains(e.nodes, node) {
+			e.nodes = append(e.nodes, node)
 		}
-		e.nodes = append(e.nodes, node)
 	})
 }
 

@@ -11,13 +11,13 @@ import (
 // A Panic is a recovered panic with its stack. If another goroutine panics with it, the failure is still reported at
 // the original position.
 type Panic struct {
-	Value   interface{}
+	Value   any
 	Callers []uintptr
 	Stack   []byte
 }
 
 // PanicOf adds the current stack to a recovered value. Call it before the frames that have panicked are unwound.
-func PanicOf(value interface{}) *Panic {
+func PanicOf(value any) *Panic {
 	if p, ok := value.(*Panic); ok {
 		return p
 	}

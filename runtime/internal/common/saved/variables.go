@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -25,7 +26,7 @@ func Lacking(env []string) string {
 		names = append(names, nameOf(v))
 	}
 	for _, v := range env {
-		if !contains(shell, v) && !contains(names, v) {
+		if !slices.Contains(shell, v) && !slices.Contains(names, v) {
 			return nameOf(v)
 		}
 	}
@@ -36,12 +37,7 @@ func Lacking(env []string) string {
 // them during its initialization, so it is too late to unset them here. It reports whether it has done so. The error
 // has the output of a test that has failed.
 func RunWithout(t *testing.T, names []string) (ran bool, err error) {
-	var env []string
-	for _, v := range shell {
-		if !contains(names, nameOf(v)) {
-			env = append(env, v)
-		}
-	}
+	env := slices.DeleteFunc(slices.Clone(shell), func(v string) bool { return slices.Contains(names, nameOf(v)) })
 	if len(env) == len(shell) || os.Getenv(envChild) != "" {
 		return false, nil
 	}
@@ -62,12 +58,3 @@ func RunWithout(t *testing.T, names []string) (ran bool, err error) {
 }
 
 func nameOf(variable string) string { return strings.SplitN(variable, "=", 2)[0] }
-
-func contains(list []string, s string) bool {
-	for _, element := range list {
-		if element == s {
-			return true
-		}
-	}
-	return false
-}

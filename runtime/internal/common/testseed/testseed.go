@@ -1,5 +1,3 @@
-//go:build go1.26
-
 // Package testseed shifts the seeds of the tests that search or draw, to show whether one passes by luck:
 //
 //	SEED_SHIFT=7 go test ./runtime/internal/clusters/search

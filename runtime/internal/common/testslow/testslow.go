@@ -1,5 +1,3 @@
-//go:build go1.26
-
 // Package testslow keeps slow tests out of plain go test. The name of a slow test ends in _Slow, and
 // its first statement calls [SkipUnlessAsked]. Each of these commands asks for slow tests:
 //
