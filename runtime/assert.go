@@ -65,7 +65,7 @@ func assertionFailed(id ID, bin uint32, details Details) {
 	v := &Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: formatDetails(details)}
 	if world != nil && world.Injected(details) {
 		if Tracing() {
-			tracef("    ijon %s: excused, the error was injected: %s", v.Oracle, v.Detail)
+			tracef("    ijon %s: tolerated, the error was injected: %s", v.Oracle, v.Detail)
 		}
 		return
 	}

@@ -99,7 +99,7 @@ func CheckUndigested(record []byte, files map[string][]byte) (damaged []DamagedF
 // KeptClass returns the class of a run with a key that was kept without a stored reason, or "". The name of such a run
 // contains a hash of the reason, so KeptClass asks of each possible reason whether it gives that name.
 func KeptClass(key string, givesName func(class wire.Class, key string) bool) wire.Class {
-	for _, class := range []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut} {
+	for _, class := range []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.AfterOutage, wire.Unexamined, wire.Cut} {
 		if givesName(class, key) || givesName(class, wire.OtherKeys) {
 			return class
 		}

@@ -65,19 +65,19 @@ func (s *session) everyServerAnswers() error {
 	return known
 }
 
-// demandAnswer returns an error if a machine is silent without an excuse.
+// demandAnswer returns an error if a machine is silent without a good reason.
 func (s *session) demandAnswer(machine string) error {
 	switch err := s.ask(machine); {
 	case errors.Is(err, errLocal) && len(s.probe.list) == 0:
 		fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", spec.AnswersCheck, machine)
-		s.excuse("no probe, since no method that reads waits for a server")
+		s.tolerate("no probe, since no method that reads waits for a server")
 		s.doubtAddress(err)
 	case err == nil, !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected():
 	case s.cluster.Reshaped == "":
 		return fmt.Errorf("%s: %v", machine, err)
 	default:
 		fmt.Printf("%s: not decided: %s does not answer, after %s\n", spec.AnswersCheck, machine, s.cluster.Reshaped)
-		s.excuse("a silent server after " + s.cluster.Reshaped)
+		s.tolerate("a silent server after " + s.cluster.Reshaped)
 	}
 	return nil
 }
@@ -91,9 +91,9 @@ func (s *session) doubtAddress(err error) {
 	}
 }
 
-func (s *session) excuse(what string) {
+func (s *session) tolerate(what string) {
 	if run := s.cluster.Run; run != nil {
-		run.Excuse(what)
+		run.Tolerate(what)
 	}
 }
 

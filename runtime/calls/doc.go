@@ -155,7 +155,7 @@
 // a goroutine that the client has started ends the run.
 //
 // The package guesses from English words in their names what methods and fields mean, and so what to
-// try. No such guess excuses a failure. A recursive field stays zero, and so does a field that is more
+// try. No such guess lets a failure pass. A recursive field stays zero, and so does a field that is more
 // than five structs deep.
 //
 // The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.

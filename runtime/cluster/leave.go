@@ -20,7 +20,7 @@ func (c *Cluster) MayLeave(machine string) {
 // when it loses its lease. With no names it applies to all machines. They are restarted after a
 // second. Unlike with [Cluster.MayExit], a panic still fails the run.
 //
-// This excuses every exit, including each log.Fatal. Prefer [Cluster.MayExitAtStart] if that is enough.
+// This tolerates every exit, including each log.Fatal. Prefer [Cluster.MayExitAtStart] if that is enough.
 func (c *Cluster) MayExitOn(machines ...string) {
 	c.spec.Exiting |= c.serversOrAll("MayExitOn", machines)
 }

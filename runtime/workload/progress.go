@@ -24,9 +24,9 @@ type demand struct {
 	// try makes an attempt at some machines, and returns the operations that have failed.
 	try func(machines []string) error
 
-	met     time.Duration // when it has last succeeded
-	excused time.Duration // until when it need not, or 0
-	hurry   time.Duration // the timeout of its operations while it is overdue, or 0
+	met         time.Duration // when it has last succeeded
+	exemptUntil time.Duration // until when it need not, or 0
+	hurry       time.Duration // the timeout of its operations while it is overdue, or 0
 }
 
 // timeout returns that of an operation.
@@ -39,7 +39,7 @@ func (m *demand) timeout(usual time.Duration) time.Duration {
 
 // postponedBy returns an action after which the demand has to be met again, and has all of its time.
 func (m *demand) postponedBy(do action, c Cluster) action {
-	postpone := func() { m.met, m.excused = 0, max(m.excused, c.Now()) }
+	postpone := func() { m.met, m.exemptUntil = 0, max(m.exemptUntil, c.Now()) }
 	return func(at route) *op {
 		postpone()
 		defer postpone()
@@ -83,7 +83,7 @@ func (d *driver) watchDemands() {
 	d.watched = true
 	*d.inside.Recovery = max(*d.inside.Recovery, d.Progress) // or the harness would seem stuck
 	for _, m := range d.demands {
-		m.excused = max(d.cluster.Now(), d.inside.Startup)
+		m.exemptUntil = max(d.cluster.Now(), d.inside.Startup)
 		go func() {
 			for ; !d.over; sleep(d.Progress / probePause) {
 				d.pursue(m)
@@ -135,7 +135,7 @@ func (d *driver) majority() majority {
 // only for an attempt that began after the deadline, so a system that recovers in time always passes.
 func (d *driver) pursue(m *demand) {
 	q, now := d.majority(), d.cluster.Now()
-	from := max(q.since, m.met, m.excused)
+	from := max(q.since, m.met, m.exemptUntil)
 	due := now >= from+d.Progress/probeFrom
 	if d.asked > 0 {
 		due = m.met < d.asked
@@ -153,7 +153,7 @@ func (d *driver) pursue(m *demand) {
 		if err == nil {
 			m.met = d.cluster.Now()
 		}
-		if again := d.majority(); err == nil || m.met != met || m.excused > from || again.since != q.since || again.servers != q.servers {
+		if again := d.majority(); err == nil || m.met != met || m.exemptUntil > from || again.since != q.since || again.servers != q.servers {
 			return
 		}
 		if began >= deadline {

@@ -169,7 +169,7 @@ func queues(atMostOnce, fifo bool) func(*fake, Options, bool) attacher {
 	return func(f *fake, o Options, _ bool) attacher {
 		s := &logStore{fake: f}
 		request := f.request
-		if f.bug != "" && f.bug != "unreachable" { // indeterminate dequeues would excuse the bug
+		if f.bug != "" && f.bug != "unreachable" { // indeterminate dequeues would explain the bug
 			request = f.reliable
 		}
 		dequeue := func(string) (string, error) {

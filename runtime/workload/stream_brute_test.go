@@ -262,7 +262,7 @@ func (t *tape) anomaly() string {
 }
 
 // TestStreamAgreesWithBruteForce_Slow has short histories of each style with each bug. It leaves out Retain
-// and Eventual, which only excuse, and a bug that needs the name of a machine.
+// and Eventual, which only allow more, and a bug that needs the name of a machine.
 func TestStreamAgreesWithBruteForce_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	var verdicts [2]int

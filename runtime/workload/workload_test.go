@@ -210,7 +210,7 @@ func TestLateDequeue(t *testing.T) {
 	}
 }
 
-// TestHungDequeue has a first Dequeue that never returns. It excuses one value, and no more.
+// TestHungDequeue has a first Dequeue that never returns. It explains the loss of one value, and no more.
 func TestHungDequeue(t *testing.T) {
 	for _, c := range []struct{ delivered, failure, doubt string }{
 		{"v1 v2 v3", "", ""},

@@ -139,7 +139,7 @@ func (d *driver) rewriteAll() error {
 		return err
 	}
 	if run := d.run(); run != nil {
-		run.Excuse("no further writes, since none succeeds after the final checks")
+		run.Tolerate("no further writes, since none succeeds after the final checks")
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ func (s *search) setAside(more wire.Aside) {
 	}
 	a.Why = more.Why
 	s.aside.files = append(s.aside.files, s.keep(more))
-	if more.Class == wire.Excused { // a search without a limit would never say so
+	if more.Class == wire.AfterOutage { // a search without a limit would never say so
 		s.Logf("a run fails: %s, %s; the search goes on", quote.Line(more.Key), quote.Line(more.Why))
 	}
 }

@@ -48,14 +48,14 @@ func (s *search) isRepeat(o *wire.Outcome) bool {
 	return len(s.Known.Causes(o.Key)) > 0
 }
 
-// examineOrSetAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
+// examineOrSetAside takes runs that a worker has set aside. One after an outage may have the cause of a known scenario.
 func (s *search) examineOrSetAside(a wire.Aside) {
-	if a.Class != wire.Excused || a.Example == nil || len(s.Known.Causes(a.Key)) == 0 {
+	if a.Class != wire.AfterOutage || a.Example == nil || len(s.Known.Causes(a.Key)) == 0 {
 		s.setAside(a)
 		return
 	}
 	s.jobs.heard++
-	s.addRepeat(triage.Suspect{Order: s.jobs.heard, Outcome: a.Example.Outcome, Excuse: a.Why})
+	s.addRepeat(triage.Suspect{Order: s.jobs.heard, Outcome: a.Example.Outcome, Outage: a.Why})
 }
 
 // addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend

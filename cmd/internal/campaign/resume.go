@@ -32,8 +32,8 @@ func (s *search) resumeKept(ctx context.Context) error {
 		switch s.Folder.KeptClass(f) {
 		case wire.Cut:
 			err = s.resumeCut(ctx, f)
-		case wire.Excused:
-			err = s.resumeExcused(ctx, f)
+		case wire.AfterOutage:
+			err = s.resumeAfterOutage(ctx, f)
 		case wire.Unexamined:
 			err = s.resumeUnexamined(ctx, f)
 		}
@@ -61,9 +61,10 @@ func (s *search) resumeCut(ctx context.Context, f *folder.Failure) error {
 	return nil
 }
 
-// resumeExcused replays a run that has failed after a long outage. The run stays excused until the harness says how
-// long an outage it tolerates. From then on it is a suspect if its outage is within that limit, and is dropped if not.
-func (s *search) resumeExcused(ctx context.Context, f *folder.Failure) error {
+// resumeAfterOutage replays a run that has failed after a long outage. The outage explains it until the harness says
+// how long an outage it tolerates. From then on it is a suspect if its outage is within that limit, and is dropped if
+// not.
+func (s *search) resumeAfterOutage(ctx context.Context, f *folder.Failure) error {
 	o, err := s.replayAndRemove(ctx, f)
 	if err != nil || !s.stillFails(f, o) {
 		return err
@@ -71,7 +72,7 @@ func (s *search) resumeExcused(ctx context.Context, f *folder.Failure) error {
 	tolerated := o.Played.LongestOutage
 	switch {
 	case tolerated == 0: // the harness has not set a limit
-		s.examineOrSetAside(triage.AsideOf(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
+		s.examineOrSetAside(triage.AsideOf(wire.AfterOutage, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
 	case outageLength(f.Parsed()) <= tolerated:
 		s.addSuspect(triage.Suspect{Outcome: o}, compareByCause)
 	}

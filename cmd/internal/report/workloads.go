@@ -46,10 +46,14 @@ func learntLines(v *wire.Views) (lines []string) {
 	return lines
 }
 
-// excusedLines says what was excused in some runs that have no account. w may be nil.
-func excusedLines(w *wire.Workloads, runs uint64) (lines []string) {
-	for _, n := range cmp.Or(w, new(wire.Workloads)).Excused {
-		lines = append(lines, fmt.Sprintf("excused in %s: %s", inRuns(n.Runs, runs), n.Key))
+// allowedLines says what was excused or tolerated in some runs that have no account. w may be nil.
+func allowedLines(w *wire.Workloads, runs uint64) (lines []string) {
+	for _, n := range cmp.Or(w, new(wire.Workloads)).Allowed {
+		how := "tolerated"
+		if strings.HasPrefix(n.Key, wire.ExcusedRecovery) {
+			how = "excused"
+		}
+		lines = append(lines, fmt.Sprintf("%s in %s: %s", how, inRuns(n.Runs, runs), n.Key))
 	}
 	return lines
 }
@@ -91,7 +95,7 @@ func undecided(w *wire.Workloads, runs uint64) []string {
 // Caveat returns lines on the runs of a pass that were not decided or have notes, or "".
 func Caveat(w *wire.Workloads, runs int) string {
 	n := uint64(runs)
-	return doc.Text(func(d *doc.Document) { d.List(slices.Concat(noteLines(w, n), excusedLines(w, n), undecided(w, n))...) })
+	return doc.Text(func(d *doc.Document) { d.List(slices.Concat(noteLines(w, n), allowedLines(w, n), undecided(w, n))...) })
 }
 
 // inRuns says "3 of 10 runs". The count of all runs may lag behind.

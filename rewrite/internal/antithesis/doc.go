@@ -13,7 +13,7 @@
 //
 // This package is a part of the ijongo tool. A harness need not import it.
 //
-// A failed assertion is excused, and the program goes on, if a value of its details is or
+// A failed assertion is tolerated, and the program goes on, if a value of its details is or
 // mentions EIO or ENOSPC and that fault has been injected on its machine.
 //
 // The call of the SDK is kept, so it behaves as before with any version and build tag of the SDK.

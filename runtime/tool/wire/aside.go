@@ -7,13 +7,13 @@ type Class string
 
 // The classes. The first four account for a run, and the others do not.
 const (
-	Known      Class = "known"      // a person has accepted its failure
-	Unsought   Class = "unsought"   // a person has asked for other failures
-	Dismissed  Class = "dismissed"  // the host or the search has caused it, and the code under test has not
-	Costly     Class = "costly"     // it has passed the limit of cost, and has gone on to its end
-	Excused    Class = "excused"    // a long outage may explain it
-	Unexamined Class = "unexamined" // it may or may not have the cause of another failure
-	Cut        Class = "cut"        // it has been ended at the limit of cost, so nobody knows whether it fails
+	Known       Class = "known"      // a person has accepted its failure
+	Unsought    Class = "unsought"   // a person has asked for other failures
+	Dismissed   Class = "dismissed"  // the host or the search has caused it, and the code under test has not
+	Costly      Class = "costly"     // it has passed the limit of cost, and has gone on to its end
+	AfterOutage Class = "excused"    // a long outage may explain it
+	Unexamined  Class = "unexamined" // it may or may not have the cause of another failure
+	Cut         Class = "cut"        // it has been ended at the limit of cost, so nobody knows whether it fails
 )
 
 // An Aside counts failing runs of one class and key.
@@ -23,7 +23,7 @@ type Aside struct {
 	Why   string `json:",omitempty"` // the first of them has its class, and what to change
 	Runs  uint64
 
-	// Example is one of the runs. A worker sends the first of each class and key, and every excused one.
+	// Example is one of the runs. A worker sends the first of each class and key, and every one after an outage.
 	Example *Example `json:",omitempty"`
 }
 

@@ -15,7 +15,7 @@ type Workloads struct {
 	Undecided uint64   `json:",omitempty"` // runs without a failure in which a check was not decided
 	Why       string   `json:",omitempty"` // in the first of them, and what to change
 	Notes     []Note   `json:",omitempty"`
-	Excused   []Note   `json:",omitempty"` // what would have failed a run, or was not checked; each has only a Key
+	Allowed   []Note   `json:"Excused,omitempty"` // what would have failed a run, or was not checked; each has only a Key
 	Views     *Views   `json:",omitempty"`
 }
 
@@ -96,8 +96,12 @@ func (w *Workloads) Plus(more *Workloads) (sum *Workloads) {
 	counts.Add(&sum, &w)
 	counts.Add(&sum, &more)
 	if sum != nil {
-		sum.Notes, sum.Excused = fewNotes(sum.Notes), fewNotes(sum.Excused)
+		sum.Notes, sum.Allowed = fewNotes(sum.Notes), fewNotes(sum.Allowed)
 		sum.Views.sort()
 	}
 	return sum
 }
+
+// ExcusedRecovery begins the key of a note in [Workloads].Allowed if the recovery of nodes was not checked.
+// All other such notes say what a cluster has tolerated.
+const ExcusedRecovery = "the recovery, because "

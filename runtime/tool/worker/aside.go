@@ -72,10 +72,10 @@ func (w *Worker) classify(o *wire.Outcome) {
 // classOf returns the class of a run that has not ended with a failure.
 func classOf(o *wire.Outcome, ran *run.Outcome) verdict.Class {
 	isLeftOut := o.Skipped || ran.LeftOut != ""
-	isExcused := ran.Withdrawn != nil || ran.Waived
+	isUnjudged := ran.Withdrawn != nil || ran.Waived
 	isCut := ran.Overrun != nil && ran.Overrun.Cut
 	isUndecided := ran.Workloads != nil && ran.Workloads.Undecided > 0
-	if isLeftOut || isExcused || isCut || isUndecided {
+	if isLeftOut || isUnjudged || isCut || isUndecided {
 		return verdict.Untold
 	}
 	return verdict.Pass
@@ -90,12 +90,12 @@ func (w *Worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
 }
 
 // setAside counts a failing run. It returns the count if the campaign wants the run as an example.
-// It wants every excused run, since only it can tell whether that has the cause of a known scenario.
+// It wants every run that an outage explains, since only it can tell whether that has the cause of a known scenario.
 func (w *Worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.Aside {
 	a, first := w.stats.aside.Of(class, o.Key)
 	a.Runs++
 	isNewMatch := class == wire.Known && w.firstMatch(o)
-	if !first && !isNewMatch && class != wire.Excused {
+	if !first && !isNewMatch && class != wire.AfterOutage {
 		return nil
 	}
 	a.Why = why

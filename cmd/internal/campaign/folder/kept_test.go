@@ -65,7 +65,7 @@ func TestKeptClassOfStoredRuns(t *testing.T) {
 	}{
 		{"cluster5/campaigns/FuzzTables/kept/known-reads-never-go-back-6ecb5db7", "", false, wire.Known},
 		{"cluster6/campaigns/FuzzSample/kept/unsought-a-restart-changes-no-answer-rea-422c3401", "", false, wire.Unsought},
-		{"kept1/excused-lost-22309f45", "night", true, wire.Excused},
+		{"kept1/excused-lost-22309f45", "night", true, wire.AfterOutage},
 	} {
 		f := mustLoad(t, filepath.Join("../../../../testdata/stored", test.dir))
 		hasReason := f.kept != nil

@@ -17,17 +17,17 @@ type Aside struct {
 }
 
 // AsideClasses are all classes, in the order in which reports list them.
-var AsideClasses = []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut}
+var AsideClasses = []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.AfterOutage, wire.Unexamined, wire.Cut}
 
 // asideWords say what has become of the runs of each class.
 var asideWords = map[wire.Class]string{
-	wire.Known:      "known",
-	wire.Unsought:   "not sought",
-	wire.Dismissed:  "dismissed",
-	wire.Costly:     "overlong",
-	wire.Cut:        "cut short",
-	wire.Excused:    "not counted",
-	wire.Unexamined: "not examined",
+	wire.Known:       "known",
+	wire.Unsought:    "not sought",
+	wire.Dismissed:   "dismissed",
+	wire.Costly:      "overlong",
+	wire.Cut:         "cut short",
+	wire.AfterOutage: "not counted",
+	wire.Unexamined:  "not examined",
 }
 
 // Title returns the class in words.

@@ -52,7 +52,7 @@ func doubtChecks(p *Progress, facts Facts) {
 		isCounted := c.Final || p.Account.Nodes != nil
 		if isCounted && c.Runs == 0 && c.Name != wire.DecidedCheck {
 			p.addUntested(fmt.Sprintf("the check %s had nothing to judge in any run (search longer; if that does not help, "+
-				"see what the account lists as excused, and give the check something to compare or remove it)", strconv.Quote(c.Name)))
+				"see what the account lists as excused or tolerated, and give the check something to compare or remove it)", strconv.Quote(c.Name)))
 		}
 	}
 }

@@ -113,7 +113,7 @@ func doubtViews(p *Progress, facts Facts) {
 	switch w := p.Workloads; {
 	case w == nil || w.Views == nil || w.Views.Runs == 0:
 		why = "no run has got as far as a view"
-		advice = "search longer, or remove what the account lists as excused"
+		advice = "search longer, or remove what the account lists as tolerated"
 	case len(w.Views.Fields) == 0:
 		why = "no view has had data outside the masks"
 		advice = "give the client a method that returns what is stored, and name it in Reads of calls.Client"
@@ -133,9 +133,9 @@ func doubtRunsSetAside(p *Progress, facts Facts) {
 		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; raise -time or -shrink, or avoid a frequent known bug with -set)",
 			plural.Of(p.Unexamined, "failing run")))
 	}
-	if excused := p.runsOf(wire.Excused); excused > 0 {
-		p.addUnaccounted(excused, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
-			plural.Of(excused, "run")))
+	if afterOutage := p.runsOf(wire.AfterOutage); afterOutage > 0 {
+		p.addUnaccounted(afterOutage, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
+			plural.Of(afterOutage, "run")))
 	}
 	if cut := p.runsOf(wire.Cut); cut > 0 {
 		p.addUnaccounted(cut, fmt.Sprintf("the limit of cost has cut %s short of the final checks (to have such runs played to their end, raise Cluster.CostLimit)",
@@ -176,7 +176,7 @@ func mostlyUnfinished(p *Progress) string {
 		why = quote.Line(p.Workloads.Why)
 	}
 	if p.Account != nil && p.Account.Nodes != nil && p.Workloads != nil {
-		for _, note := range p.Workloads.Excused {
+		for _, note := range p.Workloads.Allowed {
 			if note.Runs > most {
 				most, why = note.Runs, "they left out "+quote.Line(note.Key)+" (make that rarer; if an operation ends the session on purpose, give it nodes.AtMost(1))"
 			}

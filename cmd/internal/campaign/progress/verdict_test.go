@@ -18,7 +18,7 @@ func TestJudge(t *testing.T) {
 		"a failure":      {Progress{Runs: 9, Failures: 1, Unexamined: 1}, "failed"},
 		"accepted runs":  {Progress{Runs: 9, Aside: []Aside{{Class: wire.Known, Runs: 1}, {Class: wire.Unsought, Runs: 1}, {Class: wire.Dismissed, Runs: 1}}}, "passed"},
 		"not examined":   {Progress{Runs: 9, Unexamined: 1}, "inconclusive: another cause"},
-		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.Excused, Runs: 1}}}, "inconclusive: LongestOutage"},
+		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.AfterOutage, Runs: 1}}}, "inconclusive: LongestOutage"},
 		"all skipped":    {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}}, "inconclusive: skipped"},
 		"all undecided":  {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
 		"no run":         {Progress{}, "inconclusive: no run"},
@@ -48,7 +48,7 @@ func TestDoubts(t *testing.T) {
 	}
 	unfinished := verdict.Gaps{Silent: 4, Unfinished: 4, Idle: 2}
 	excused := withAccount(wire.Account{Nodes: new(wire.NodesAccount)})
-	excused.Gaps, excused.Workloads = unfinished, &wire.Workloads{Excused: []wire.Note{{Key: "the recovery, because a had closed", Runs: 4}}}
+	excused.Gaps, excused.Workloads = unfinished, &wire.Workloads{Allowed: []wire.Note{{Key: "the recovery, because a had closed", Runs: 4}}}
 	for _, test := range []struct {
 		name     string
 		p        Progress

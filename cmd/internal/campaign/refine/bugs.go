@@ -91,7 +91,7 @@ func (r *Refiner) examine(ctx, limited context.Context, j triage.Suspect) error 
 	case to.known != nil:
 		known := triage.AsideOf(wire.Known, "with the cause of a known scenario", j.Outcome)
 		r.Events <- Examined{Ascribed: to.ascription(), Aside: &known}
-		if err == nil && j.Excuse == "" {
+		if err == nil && j.Outage == "" {
 			err = r.goPast(ctx, j)
 		}
 	default:
@@ -125,7 +125,7 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 		r.backoffs[o.Key] = new(backoff)
 	}
 	onlyMessagesDiffer := r.Unminimized || len(ways) == 0
-	if j.Excuse != "" || r.isReported(o) && (onlyMessagesDiffer || !r.backoffs[o.Key].due()) {
+	if j.Outage != "" || r.isReported(o) && (onlyMessagesDiffer || !r.backoffs[o.Key].due()) {
 		return nil, false, err
 	}
 	f, err := r.Establish(limited, r.runner, o)

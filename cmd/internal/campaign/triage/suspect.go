@@ -22,7 +22,7 @@ type Suspect struct {
 	Died      bool            // the run has ended its process
 	Pending   bool            // the run does not come from this search; its key says why it is here
 	Keep      bool            // its file stays in suspects/ if the input does no harm
-	Excuse    string          // the outage that may explain the run, unless a known scenario does
+	Outage    string          // the outage that may explain the run, unless a known scenario does
 	Causes    []ijon.ID       // the annotations that have led to a run that died; other runs are credited by their process
 	Stop      chan<- bool     // the answer for a worker that waits, or nil
 	Record    *folder.Failure // the failure that an earlier campaign has left unconfirmed, or nil
@@ -78,8 +78,8 @@ func (s Suspect) IsRun() bool { return s.Failure == nil && s.Stored == nil }
 
 // Left returns what becomes of the run if its cause is not found.
 func (s Suspect) Left(why string) wire.Aside {
-	if s.Excuse != "" {
-		return AsideOf(wire.Excused, s.Excuse, s.Outcome)
+	if s.Outage != "" {
+		return AsideOf(wire.AfterOutage, s.Outage, s.Outcome)
 	}
 	return AsideOf(wire.Unexamined, why, s.Outcome)
 }

@@ -113,7 +113,7 @@ type checker struct {
 }
 
 // worthAnotherSeed reports whether a scenario lacks one of its bins, and has not failed. One with an outage gets no
-// other seed, because only a search decides whether the outage excuses a failure.
+// other seed, because only a search decides whether the outage explains a failure.
 func (c *checker) worthAnotherSeed(f *judge.Scenario, bins []string) bool {
 	if slices.ContainsFunc(f.Steps, func(s scenario.Step) bool { return s.Outage }) {
 		return false

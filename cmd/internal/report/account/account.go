@@ -21,7 +21,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *progress.Progress) doc.Sheet {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.near, s.faults, s.lies, s.states, s.strikes, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.near, s.faults, s.lies, s.states, s.strikes, s.operations, s.writes, s.errors, s.checks, s.allowed, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)

@@ -92,7 +92,7 @@ func (s *search) decideRuns() string {
 		return "connect the library to env.Send or to a connection: no node has received a message"
 	}
 	why := s.workloads.Why // that of the first such run
-	for _, n := range s.workloads.Excused {
+	for _, n := range s.workloads.Allowed {
 		if s.account.Nodes != nil && 2*n.Runs > s.Undecided() && n.Runs <= s.Undecided() {
 			why = "most have left out " + n.Key
 		}

@@ -53,17 +53,21 @@ func (s *search) builtIn() string {
 	return strings.Join(s.account.BuiltIn, ", ") + " or " + report
 }
 
-// excused counts what would have failed a run, or was not checked, and why.
-func (s *search) excused() {
+// allowed counts what would have failed a run, or was not checked, and why.
+func (s *search) allowed() {
 	var items []string
 	byRuns := func(a, b wire.Note) int { return cmp.Compare(b.Runs, a.Runs) }
-	for _, n := range slices.SortedStableFunc(slices.Values(s.workloads.Excused), byRuns) {
+	for _, n := range slices.SortedStableFunc(slices.Values(s.workloads.Allowed), byRuns) {
 		items = append(items, fmt.Sprintf("%s (%s)", n.Key, plural.Of(n.Runs, "run")))
 	}
 	if v := s.workloads.Views; v != nil && len(v.Masks) > 0 {
 		items = append(items, "the fields of "+plural.Of(len(v.Masks), "mask"))
 	}
-	s.list(row{Label: "excused", Items: items, Sep: "; "}, 0, 2, 5)
+	label := "tolerated"
+	if s.account.Nodes != nil {
+		label = "excused"
+	}
+	s.list(row{Label: label, Items: items, Sep: "; "}, 0, 2, 5)
 }
 
 // readBy returns the machines from which a check has heard.

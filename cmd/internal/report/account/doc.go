@@ -12,7 +12,8 @@
 //	states       the faults at each state, and for nodes also the operations there
 //	operations   the operations by outcome; for nodes, how many requests were answered and rejected
 //	checks       the checks, and the servers that each final check reads
-//	excused      what would have failed a run or was not checked, and why
+//	tolerated    what would have failed a run of a cluster or was not checked, and why
+//	excused      why the recovery of nodes was not checked
 //	code         the share of the edges of the code under test that have run, and the functions
 //	             that never ran
 //	annotations  what each annotation has seen, in a search of bytes or nodes

@@ -10,14 +10,14 @@ import (
 
 // A Tally is what the workloads of a run have done. It has no pointers, and counting does not allocate.
 type Tally struct {
-	used      int
-	kinds     [48]kindCount // all stock workloads together have fewer
-	undecided [512]byte     // the first reason
-	noted     int
-	notes     [8]note
-	excused   int
-	excuses   [12]shortText
-	Errors    Errors
+	used         int
+	kinds        [48]kindCount // all stock workloads together have fewer
+	undecided    [512]byte     // the first reason
+	noted        int
+	notes        [8]note
+	numTolerated int
+	tolerated    [12]shortText
+	Errors       Errors
 }
 
 type note struct {
@@ -75,23 +75,23 @@ func (t *Tally) Note(key, text string) {
 	}
 }
 
-// Excuse notes something that would fail the run, or a check that is left out, and why. What is a noun, such
+// Tolerate notes something that would fail the run, or a check that is left out, and why. What is a noun, such
 // as "an exit after a disk fault".
-func (t *Tally) Excuse(what string) {
-	for i := range t.excuses[:t.excused] {
-		if t.excuses[i].is(what) {
+func (t *Tally) Tolerate(what string) {
+	for i := range t.tolerated[:t.numTolerated] {
+		if t.tolerated[i].is(what) {
 			return
 		}
 	}
-	if t.excused < len(t.excuses) {
-		t.excuses[t.excused].set(what)
-		t.excused++
+	if t.numTolerated < len(t.tolerated) {
+		t.tolerated[t.numTolerated].set(what)
+		t.numTolerated++
 	}
 }
 
 // Workloads returns the counts of a run, or nil if there are none. A run that has failed is decided.
 func (t *Tally) Workloads(failed bool) *wire.Workloads {
-	if t.used == 0 && t.undecided[0] == 0 && t.noted == 0 && t.excused == 0 {
+	if t.used == 0 && t.undecided[0] == 0 && t.noted == 0 && t.numTolerated == 0 {
 		return nil
 	}
 	w := new(wire.Workloads)
@@ -102,8 +102,8 @@ func (t *Tally) Workloads(failed bool) *wire.Workloads {
 	for i := range t.notes[:t.noted] {
 		w.Notes = append(w.Notes, wire.Note{Key: t.notes[i].key.String(), Text: compiled.TextOf(t.notes[i].text[:]), Runs: 1})
 	}
-	for i := range t.excuses[:t.excused] {
-		w.Excused = append(w.Excused, wire.Note{Key: t.excuses[i].String(), Runs: 1})
+	for i := range t.tolerated[:t.numTolerated] {
+		w.Allowed = append(w.Allowed, wire.Note{Key: t.tolerated[i].String(), Runs: 1})
 	}
 	if t.undecided[0] != 0 && !failed {
 		w.Undecided, w.Why = 1, compiled.TextOf(t.undecided[:])

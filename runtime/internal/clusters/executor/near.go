@@ -88,7 +88,7 @@ func (e *editor) load() error {
 // long fault, or calls an operation that is for scenarios only.
 func (e *editor) isOrdinary(s *scenario.Scenario) bool {
 	for i := range s.Steps {
-		if s.Steps[i].For > tolerated {
+		if s.Steps[i].For > harmlessOutage {
 			return false
 		}
 	}

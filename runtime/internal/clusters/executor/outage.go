@@ -15,12 +15,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// tolerated is how long an outage may last before it excuses a failure. Ordinary faults in a row
+// harmlessOutage is how long an outage may last before it explains a failure. Ordinary faults in a row
 // keep a machine away for as long.
-const tolerated = 10 * time.Second
+const harmlessOutage = 10 * time.Second
 
 // review counts the steps of a run that the search has drawn, and withdraws a failure that its outage or a
-// paused shutdown excuses.
+// paused shutdown explains.
 func (e *Executor) review(o *run.Outcome) error {
 	if e.head == nil || !e.request.Drawn {
 		return nil
@@ -33,16 +33,16 @@ func (e *Executor) review(o *run.Outcome) error {
 	if o.Failure == nil || !e.DefaultOutage {
 		return nil
 	}
-	why, err := e.excuse(o.Failure, o.Input)
+	why, err := e.blameOutage(o.Failure, o.Input)
 	if why != "" {
-		withdraw(o, wire.Excused, why+" (set Cluster.LongestOutage to the longest that the harness tolerates)")
+		withdraw(o, wire.AfterOutage, why+" (set Cluster.LongestOutage to the longest that the harness tolerates)")
 	}
 	return err
 }
 
 // withdraw takes back the failure of a run.
 func withdraw(o *run.Outcome, class wire.Class, why string) {
-	o.Excused = fmt.Sprintf("%q failed %s", o.Failure.Check, why)
+	o.WhyWithdrawn = fmt.Sprintf("%q failed %s", o.Failure.Check, why)
 	o.Failure, o.Withdrawn = nil, &run.Withdrawal{Failure: *o.Failure, Class: class, Why: why}
 }
 
@@ -56,9 +56,9 @@ func outageOf(s *compiled.Script) *compiled.Step {
 	return nil
 }
 
-// excuse says why a correct system may fail as the run has that has just ended, or returns "".
+// blameOutage says why a correct system may fail as the run has that has just ended, or returns "".
 // Cluster.LongestOutage documents the rule.
-func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) {
+func (e *Executor) blameOutage(f *run.Failure, input []byte) (why string, err error) {
 	block := e.sharedBlock()
 	step, status := outageOf(&block.Script), &block.Status
 	if step == nil || status.Acted[step.Number] == 0 {
@@ -72,7 +72,7 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	}
 	lasted := (ended - began).Round(time.Second)
 	switch byClient := f.Check == control.HarnessCheck || status.Accused == monitor.Key(f.Check); {
-	case lasted <= tolerated || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
+	case lasted <= harmlessOutage || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
 		return "", nil
 	case f.Check == spec.DeadlockCheck: // it has left out the time of the outage
 		return "", nil

@@ -255,7 +255,7 @@ func (e *Executor) takeViews() (err error) {
 		return err
 	}
 	if len(e.order.Expired) > 0 {
-		e.workloads = e.workloads.Plus(&wire.Workloads{Excused: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
+		e.workloads = e.workloads.Plus(&wire.Workloads{Allowed: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
 	}
 	v := &wire.Views{Masks: e.order.Fields, Refusals: e.order.Refusals, Learnt: e.learnt, File: e.order.File, Partial: e.order.Unsure}
 	if e.viewed != nil && e.viewed.Made != 0 {

@@ -92,7 +92,7 @@ func (h *Harness) judgeLocks(m int, at time.Duration, e *waits.Examination) bool
 		}
 		if why := h.reshaped(); why != "" {
 			lifecycle(fmt.Sprintf("%s: not decided: %s waits for a lock, after %s", spec.DeadlockCheck, h.names[m], why))
-			h.Excuse("a wait for a lock after " + why)
+			h.Tolerate("a wait for a lock after " + why)
 			return true
 		}
 		what = fmt.Sprintf("goroutines have waited for locks for %v without a fault", h.calmBetween(e.Locks[0].Since, at, m).Round(time.Second))
@@ -138,7 +138,7 @@ func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 	case calm:
 		h.block.Status.Tally.Note("shutdown "+function, text+" (set Cluster.Grace to make that a failure)")
 	case h.Grace > 0:
-		h.Excuse("a shutdown that outlasts its Grace during another fault")
+		h.Tolerate("a shutdown that outlasts its Grace during another fault")
 	}
 	lifecycle(text)
 }
@@ -210,7 +210,7 @@ func (h *Harness) settlesLocks(m int, e *waits.Examination, since time.Duration,
 	}
 	if h.Calm(waiting[0].Since) >= waits.Stuck {
 		f, _ := waits.Innermost(e.Stack(waiting[0].Goroutine))
-		h.Excuse("a wait for a lock in " + f.Short() + ", whose holder may wait for work")
+		h.Tolerate("a wait for a lock in " + f.Short() + ", whose holder may wait for work")
 	}
 	return true
 }
@@ -230,7 +230,7 @@ func (h *Harness) settlesRequests(m int, e *waits.Examination, since time.Durati
 	case waited >= h.lockPatience():
 		h.block.Status.Tally.Note(RequestNote+f.Func, fmt.Sprintf("a request on %s still waits %v after the faults, although its client has gone: %s",
 			h.names[m], waited.Round(time.Second), chain.Line(w.Goroutine)))
-		h.Excuse("a request that still waits in " + f.Short())
+		h.Tolerate("a request that still waits in " + f.Short())
 		recordChain(h.names[m], chain)
 	default:
 		return false

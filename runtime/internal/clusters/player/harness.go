@@ -117,11 +117,11 @@ type ofWorkloads struct {
 	*control.Tally
 }
 
-// Excuse is part of spec.Run.
-func (w ofWorkloads) Excuse(what string) { w.Harness.Excuse(what) }
+// Tolerate is part of spec.Run.
+func (w ofWorkloads) Tolerate(what string) { w.Harness.Tolerate(what) }
 
-// Excuse counts something that would fail the run, or a check that is left out.
-func (h *Harness) Excuse(what string) { h.block.Status.Tally.Excuse(what) }
+// Tolerate counts something that would fail the run, or a check that is left out.
+func (h *Harness) Tolerate(what string) { h.block.Status.Tally.Tolerate(what) }
 
 // Sticky is part of spec.Run.
 func (h *Harness) Sticky() bool { return h.script.Sticky }

@@ -73,8 +73,8 @@ func (c condition) counts(o *obligation) bool {
 	return c.members.Has(o.machine) || c.members != 0 && o.Survives == ijon.SurvivesCrash
 }
 
-// excuses reports whether an obligation is to be dropped.
-func (c condition) excuses(o *obligation) bool {
+// drops reports whether an obligation is to be dropped.
+func (c condition) drops(o *obligation) bool {
 	return !c.counts(o) && !c.spared.Has(o.machine) && o.Survives == ijon.SurvivesNothing
 }
 
@@ -106,7 +106,7 @@ func (l *ledger) oblige(o obligation, c condition) *obligation {
 	switch {
 	case ahead && (!o.recurs() || stands && o.opened-max(s.latest.at, c.since) <= o.Within):
 		end.how = ijon.Early
-	case c.excuses(added):
+	case c.drops(added):
 		end.how = ijon.Dropped
 	default:
 		added.behind = ahead && !stands
@@ -141,7 +141,7 @@ func (l *ledger) drop(at time.Duration, which func(*obligation) bool) {
 	l.settle(func(o *obligation) (outcome, bool) { return outcome{ijon.Dropped, o.machine, at, 0}, which(o) })
 }
 
-// review ends the obligations that are late or excused, or that an earlier consequent now meets.
+// review ends the obligations that are late or dropped, or that an earlier consequent now meets.
 func (l *ledger) review(at time.Duration, c condition) {
 	l.settle(func(o *obligation) (outcome, bool) {
 		if o.behind && l.stands(l.keys[o.obligationKey].latest, c) {
@@ -150,7 +150,7 @@ func (l *ledger) review(at time.Duration, c condition) {
 		if took := c.elapsed(o, at); took > o.Within {
 			return outcome{ijon.Late, o.machine, at, took}, true
 		}
-		return outcome{ijon.Dropped, o.machine, at, 0}, c.excuses(o)
+		return outcome{ijon.Dropped, o.machine, at, 0}, c.drops(o)
 	})
 }
 

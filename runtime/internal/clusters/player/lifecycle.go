@@ -29,7 +29,7 @@ type life struct {
 	pending []func() error  // before it does
 	starts  []time.Duration // all so far
 	leaves  bool            // it may have been removed from its cluster
-	hasQuit bool            // its latest process to end has done so by itself, with an excuse
+	hasQuit bool            // its latest process to end has done so by itself, for a tolerated reason
 
 	lostPower bool          // at the end of its latest process
 	booted    time.Duration // when it last got power
@@ -142,7 +142,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	switch {
 	case h.block.Status.Violator.Has(m):
-		// Nothing excuses this. A known violation would not have ended the process.
+		// This is never tolerated. A known violation would not have ended the process.
 		h.recordOf(m, " has ended: it violates an annotation")
 		end(run.Failure{Check: control.AnnotationCheck, Text: "not on " + h.names[m], Facts: &wire.Facts{Machine: h.names[m]}})
 	case how == "kill" || how == "power":
@@ -156,8 +156,8 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		} else {
 			h.recordOf(m, " has ended: "+cause)
 		}
-		if excuse := h.excuseOfEnd(m, how, at); excuse != "" {
-			h.Excuse(excuse)
+		if reason := h.reasonToEnd(m, how, at); reason != "" {
+			h.Tolerate(reason)
 			l.hasQuit = true
 		} else {
 			h.failEnd(m, how, cause)
@@ -213,8 +213,8 @@ func (h *Harness) failEnd(m int, how, cause string) {
 	Fail(h.Spec, control.ExitCheck, last.Key(h.names), text+whyExit(cause)+last.Quote(name), facts)
 }
 
-// excuseOfEnd says why a process may end by itself at some time, or returns "".
-func (h *Harness) excuseOfEnd(m int, how string, at time.Duration) string {
+// reasonToEnd says why a process may end by itself at some time, or returns "".
+func (h *Harness) reasonToEnd(m int, how string, at time.Duration) string {
 	switch l := &h.lives[m]; {
 	case *h.MayExit:
 		return "an exit or a panic, by MayExit"

@@ -135,7 +135,7 @@ func checkOf(c view.Change) string {
 func (h *Harness) beginViews() bool {
 	if why := h.reshaped(); why != "" {
 		h.block.Status.Tally.Note("no views", "no views were compared, since the members of the cluster may have changed: after "+why)
-		h.Excuse("no views after " + why)
+		h.Tolerate("no views after " + why)
 		return false
 	}
 	order, err := h.block.Views.Get()
@@ -236,9 +236,9 @@ func (h *Harness) diff(before, after *view.Node, c view.Change) (found []view.Di
 		case !h.allows(c, before, d):
 			found = append(found, d)
 		case c == view.Machines:
-			h.Excuse("a difference between machines, by Local")
+			h.Tolerate("a difference between machines, by Local")
 		default:
-			h.Excuse("a difference after a restart, by Volatile")
+			h.Tolerate("a difference after a restart, by Volatile")
 		}
 	}
 	return found
@@ -298,7 +298,7 @@ func (h *Harness) agreeingViews() *baseline {
 			found = h.diff(previous, first, view.Time)
 			for i := 0; i < len(found) && round > 2; i++ { // the first rounds may have come too early
 				h.filter.Expired[found[i].Place] = true
-				h.Excuse("an answer that keeps changing, " + found[i].Group())
+				h.Tolerate("an answer that keeps changing, " + found[i].Group())
 			}
 		}
 		moving := len(found) > 0 && !found[0].Silent
@@ -312,7 +312,7 @@ func (h *Harness) agreeingViews() *baseline {
 			return base
 		case late && moving:
 			h.block.Status.Tally.Note("never quiet", "no views were compared, since "+found[0].Place+" keeps changing "+h.maskHint(found[0]))
-			h.Excuse("no views, since the answers keep changing")
+			h.Tolerate("no views, since the answers keep changing")
 			return nil
 		case late && h.failMachines(base, machine, found, Now()-began):
 			began, pause = Now(), firstPause

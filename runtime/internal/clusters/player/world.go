@@ -38,11 +38,11 @@ func worldOf(plan *abi.Plan) *ijon.World {
 		Awaits: func(name string) bool { return plan.Trigger.Name != 0 && plan.Trigger.Name == monitor.Key(name) },
 		Injected: func(details ijon.Details) bool {
 			m, _ := Machine()
-			excused := m > 0 && injected(plan.Faults[:plan.Planned], m, int64(Now()), details)
-			if excused {
-				d.Status.Tally.Excuse("an assertion about an injected disk error")
+			tolerated := m > 0 && injected(plan.Faults[:plan.Planned], m, int64(Now()), details)
+			if tolerated {
+				d.Status.Tally.Tolerate("an assertion about an injected disk error")
 			}
-			return excused
+			return tolerated
 		},
 	}
 }

@@ -14,7 +14,7 @@ import (
 // awaitRewrites runs the checks in which the workloads repeat their writes.
 func (h *Harness) awaitRewrites() {
 	if len(h.Rewrites) > 0 && (h.reshaped() != "" || len(h.Crashed()) > 0) {
-		h.Excuse("no further writes, since a server is down or may have left")
+		h.Tolerate("no further writes, since a server is down or may have left")
 		return
 	}
 	for _, check := range h.Rewrites {

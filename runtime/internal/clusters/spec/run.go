@@ -27,8 +27,9 @@ type Run interface {
 	CannotDecide(why string)
 	// Note reports something that does not fail the run. Notes with one key are counted together.
 	Note(key, text string)
-	// Excuse reports something that would fail the run, or a check that is left out, such as "an exit after a disk fault".
-	Excuse(what string)
+	// Tolerate reports something that would fail the run, or a check that is left out, such as "an exit after a disk
+	// fault".
+	Tolerate(what string)
 	// Traffic returns the time, when a client last tried to reach a server, and when one last sent data to the clients.
 	Traffic() (now, asked, answered time.Duration)
 	// CheckLocks is DeadlockCheck. It waits until it knows whether a goroutine of a server is stuck at a lock.
@@ -49,5 +50,5 @@ const AnswersCheck = "every server answers"
 // Patience is the least time without a fault after which a goroutine that still waits counts as stuck.
 const Patience = 10 * time.Second
 
-// ProgressCheck is the check of a workload that demands progress. No outage excuses its failure.
+// ProgressCheck is the check of a workload that demands progress. No outage explains its failure.
 const ProgressCheck = "a majority makes progress"

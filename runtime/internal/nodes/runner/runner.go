@@ -145,8 +145,8 @@ func (r *Runner) undecidedReport() *wire.Workloads {
 		report.Undecided = 1
 	}
 	if reason != "" {
-		notChecked := "the recovery, because " + reason
-		report.Excused = []wire.Note{{Key: notChecked, Runs: 1}}
+		notChecked := wire.ExcusedRecovery + reason
+		report.Allowed = []wire.Note{{Key: notChecked, Runs: 1}}
 	}
 	return report
 }
