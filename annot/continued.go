@@ -40,7 +40,7 @@ func (p *sidecarParser) join() (lines []span) {
 		lines = append(lines, trim(text, line))
 		backslash = -1
 	}
-	for lo := skipBOM(src); lo < len(src); {
+	for lo := 0; lo < len(src); {
 		raw, _, _ := bytes.Cut(src[lo:], []byte("\n"))
 		s := trim(src, span{lo, lo + len(raw)})
 		lo += len(raw) + 1

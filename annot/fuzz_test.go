@@ -170,9 +170,7 @@ func FuzzParseSidecar(f *testing.F) {
 		if len(errs) > 0 {
 			return
 		}
-		if !strings.HasPrefix(string(src), "\ufeff") {
-			src = textfile.Decode(src)
-		}
+		src = textfile.Decode(src)
 		if regexp.MustCompile(`\\[ \t\r]*\n`).Match(src) {
 			return // the parts of a continued line do not stand in the file as they read
 		}

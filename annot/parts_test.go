@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
 // A part is something with a position and the text that stands there.
@@ -187,7 +188,7 @@ func TestCoveragePositionsInSidecar(t *testing.T) {
 			t.Fatalf("%s: %d lines, errors %v", name, len(s.Packages[0].Anchors), errs)
 		}
 		for _, d := range s.Packages[0].Directives() {
-			checkParts(t, src, d)
+			checkParts(t, textfile.Decode(src), d)
 		}
 	}
 }

@@ -100,6 +100,7 @@ func TestSidecarPositions(t *testing.T) {
 			if len(errs) > 0 {
 				t.Fatal(errs)
 			}
+			src = strings.TrimPrefix(src, "\ufeff")
 			a := s.Packages[0].Anchors[0]
 			checkPosition(t, src, "at f", a.Pos)
 			checkPosition(t, src, "set first", a.Directive.Pos)
@@ -209,12 +210,12 @@ func TestAccepts(t *testing.T) {
 			continue
 		}
 		for _, v := range c.accepted {
-			if !s.Accepts(v) {
+			if !s.Modules[0].Accepts(v) {
 				t.Errorf("%s refuses %q", c.versions, v)
 			}
 		}
 		for _, v := range c.refused {
-			if s.Accepts(v) {
+			if s.Modules[0].Accepts(v) {
 				t.Errorf("%s accepts %q", c.versions, v)
 			}
 		}

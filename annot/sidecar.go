@@ -38,8 +38,6 @@ import (
 // both ends included, v3.6..v3.7. A version lies in v3.6 whatever its patch.
 type Sidecar struct {
 	File     string
-	Module   string // of the first module line; empty when there is none
-	Versions string // of the same
 	Modules  []*SidecarModule
 	Packages []*SidecarPackage
 
@@ -146,11 +144,9 @@ type Omission struct {
 var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic", "const"}
 
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
-// from the result. Positions in a UTF-16 file are those in its text as UTF-8.
+// from the result. Positions are those in the text as UTF-8, without a byte order mark.
 func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
-	if skipBOM(src) == 0 { // otherwise it is UTF-8, and offsets count the mark
-		src = textfile.Decode(src)
-	}
+	src = textfile.Decode(src)
 	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename, firstLines: map[int]int{}}}
 	for _, s := range p.join() {
 		if s.lo < s.hi { // a backslash may have stood alone
@@ -169,13 +165,6 @@ const (
 	noVersion    = "a sidecar file begins with its version"
 	writeVersion = "write ijon 1"
 )
-
-func skipBOM(src []byte) int {
-	if bytes.HasPrefix(src, []byte("\xef\xbb\xbf")) {
-		return 3
-	}
-	return 0
-}
 
 type sidecarParser struct {
 	*parser
@@ -284,9 +273,7 @@ func (p *sidecarParser) module(s span, args []span) {
 			m.Versions, m.versions = p.text(args[1]), r
 		}
 	}
-	if p.sidecar.Modules = append(p.sidecar.Modules, m); len(p.sidecar.Modules) == 1 {
-		p.sidecar.Module, p.sidecar.Versions = m.Path, m.Versions
-	}
+	p.sidecar.Modules = append(p.sidecar.Modules, m)
 }
 
 func (p *sidecarParser) newPackage(s span, args []span) {
@@ -542,9 +529,4 @@ func (p *sidecarParser) inPackage(s span) bool {
 // directory, lies only in the empty range.
 func (m *SidecarModule) Accepts(version string) bool {
 	return m.versions.Contains(version)
-}
-
-// Accepts is [SidecarModule.Accepts] of the first module line, and true without one.
-func (s *Sidecar) Accepts(version string) bool {
-	return len(s.Modules) == 0 || s.Modules[0].Accepts(version)
 }

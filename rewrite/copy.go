@@ -42,7 +42,7 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	prog.copy.Portable = prog.cfg.Portable
 	prog.copy.ForUser = prog.cfg.ForUser
 	prog.copy.Linked = !prog.cfg.Trimpath && slot.Owner(filepath.Dir(prog.cfg.Out)) != ""
-	if err := prog.copy.RequireFiles(runtime, prog.injectedFiles(data), prog.cfg.Share); err != nil {
+	if err := prog.copy.Require(runtime, prog.injectedFiles(data), prog.cfg.Share); err != nil {
 		return nil, err
 	}
 	for _, q := range all {

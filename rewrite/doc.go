@@ -15,7 +15,7 @@
 //	covergroup   the spec of a covergroup, and the text that samples it
 //	antithesis   what the calls of the Antithesis SDK become
 //	dictionary   the words that an input may have to contain
-//	determine    what replaces random numbers, map order and the clock (in internal)
+//	determine    what replaces random numbers, map order and the clock
 //	glue         what inserted text calls
 //	edit         text inserted at an offset
 //	module       the folder in which all of that is built

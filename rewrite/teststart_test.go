@@ -89,7 +89,7 @@ func TestCoverageOfTests(t *testing.T) {
 		t.Helper()
 		cmd := exec.Command("go", args...)
 		cmd.Dir = out
-		cmd.Env = append(module.Env(out), "IJONGO_COVERDIR="+raw)
+		cmd.Env = append(module.Command(t.Context(), out).Env, "IJONGO_COVERDIR="+raw)
 		if said, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, said)
 		}

@@ -16,7 +16,8 @@ import (
 
 const root = "../.."
 
-var servers = slices.Concat(Subjects, Shrunk)
+// servers has the bugs of an operator by themselves, since only its evidence tells fullFile from them.
+var servers = slices.Concat(Subjects, Shrunk, []runner.Subject{{Name: "raft-operator", Bugs: operatorBugs}})
 
 func subject(name string) runner.Subject {
 	return servers[slices.IndexFunc(servers, func(s runner.Subject) bool { return s.Name == name })]
@@ -75,9 +76,9 @@ func TestEvidenceOfLostValue(t *testing.T) {
 // TestClassifiers gives each bug's recorded failure to all bugs of its subject.
 func TestClassifiers(t *testing.T) {
 	for _, c := range []struct{ story, subject, bug string }{
-		{"raft-two-authors", "raft-all", "hashicorp/raft 695"},
-		{"raft-endless-transfer", "raft-all", "hashicorp/raft 696"},
-		{"raft-endless-snapshot", "raft-all", ""},
+		{"raft-two-authors", "raft-operator", "hashicorp/raft 695"},
+		{"raft-endless-transfer", "raft-operator", "hashicorp/raft 696"},
+		{"raft-endless-snapshot", "raft-operator", ""},
 		{"raft-wal-full-file", "raft-wal", "raft-wal, full file"},
 		{"etcd-renewed-lease", "etcd-lease", "etcd, renewed lease"},
 		{"raft-endless-snapshot", "raft-snapshots", "hashicorp/raft 697"},
@@ -108,7 +109,7 @@ func TestClassifiersAcceptWhatScenariosExpect(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, b := range subject("raft-all").Bugs {
+		for _, b := range subject("raft-operator").Bugs {
 			if got := b.Matches(&wire.Outcome{Fault: wire.Violated, Text: s.Expect}); got != (b.Name == bug) {
 				t.Errorf("%s is %s: %v", file, b.Name, got)
 			}

@@ -37,7 +37,7 @@ replace ""
 	if e := ms[0].Edits[0]; e.File != "a.go" || e.Find != "x\ty" || e.Replace != "z" {
 		t.Errorf("parsed %+v", e)
 	}
-	if e := ms[1].Edits[1]; e.File != "sub/b.go" || e.findPos.String() != "rules:15:6" {
+	if e := ms[1].Edits[1]; e.File != "sub/b.go" || e.findPos.String() != "rules:14:6" {
 		t.Errorf("parsed %+v", e)
 	}
 	if got := ms[1].Pos.String(); got != "rules:8:8" {

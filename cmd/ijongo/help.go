@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
+	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/tools/txtar"
 )
 
@@ -169,16 +169,13 @@ func describeFlag(f *flag.Flag) (head, text string) {
 
 // wrap breaks the lines of text at spaces. The rest of an indented line is indented further.
 func wrap(text string, width int) (lines []string) {
-	for line := range strings.Lines(text) {
-		indent, words := line[:len(line)-len(strings.TrimLeft(line, " "))], strings.Fields(line)
-		lines = append(lines, indent+words[0])
-		for _, word := range words[1:] {
-			if last := &lines[len(lines)-1]; utf8.RuneCountInString(*last+word) < width {
-				*last += " " + word
-			} else {
-				lines = append(lines, indent+indent+word)
-			}
-		}
+	const hyphen = "\u2011" // stands in for -, after which Wordwrap would break the name of a flag
+	for line := range strings.SplitSeq(strings.ReplaceAll(text, "-", hyphen), "\n") {
+		words := strings.TrimLeft(line, " ")
+		indent := line[:len(line)-len(words)]
+		wrapped := ansi.Wordwrap(words, width-2*len(indent), "")
+		wrapped = strings.NewReplacer(hyphen, "-", "\n", "\n"+indent+indent).Replace(wrapped)
+		lines = append(lines, strings.Split(indent+wrapped, "\n")...)
 	}
 	return lines
 }

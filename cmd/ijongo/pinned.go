@@ -18,8 +18,8 @@ var pinned string
 
 // ownRuntime returns the version of the runtime that this command was built with.
 func ownRuntime(info *debug.BuildInfo) scaffold.Runtime {
-	if _, library := versions(info); library != devel {
-		return scaffold.Runtime{Version: library, Published: true}
+	if _, version := versions(info); version != devel {
+		return scaffold.Runtime{Version: version, Published: true}
 	}
 	return scaffold.Runtime{Version: strings.TrimSpace(pinned)}
 }

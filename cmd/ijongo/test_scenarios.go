@@ -121,7 +121,7 @@ func (r *regressions) add(listed *stored.Listing) {
 	}
 }
 
-// skipFailing replays the saved inputs of libraries, and keeps go test from running those that fail. It would
+// skipFailing replays the saved inputs of bytes and of nodes, and keeps go test from running those that fail. It would
 // report them a second time, and end at a panic. It skips all saved hangs, for which it would wait ten minutes.
 // The result done is set if -run names one failing input, so that go test has nothing left to run.
 func (r *regressions) skipFailing(ctx context.Context, a *gotest.Args) (done bool, err error) {

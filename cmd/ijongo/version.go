@@ -19,8 +19,8 @@ func runVersion(_ context.Context, args []string, stdout, _ io.Writer) error {
 	if fs.NArg() > 0 {
 		return errors.New("ijongo version: takes no arguments")
 	}
-	command, library := versions(buildInfo())
-	_, err := fmt.Fprintf(stdout, "ijongo %s\nruntime %s\n%s %s/%s\n", command, library, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	command, ofRuntime := versions(buildInfo())
+	_, err := fmt.Fprintf(stdout, "ijongo %s\nruntime %s\n%s %s/%s\n", command, ofRuntime, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return err
 }
 
@@ -36,7 +36,7 @@ const devel = "(devel)"
 
 // versions returns the version of the command, and that of the runtime whose sources it
 // has. A runtime that was not downloaded is that of the command's checkout.
-func versions(info *debug.BuildInfo) (command, library string) {
+func versions(info *debug.BuildInfo) (command, ofRuntime string) {
 	command = info.Main.Version
 	if command == "" || command == devel {
 		command = checkout(info.Settings)

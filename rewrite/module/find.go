@@ -127,14 +127,10 @@ func checkGoVersion(gomod string) error {
 	}}
 }
 
-// Env is the environment of go commands about the module around dir: with
-// the workspace that it is part of, if any. One that is only further up
-// would keep the go command from loading anything.
-func Env(dir string) []string { return Command(context.Background(), dir).Env }
-
-// Command returns a go command about the module around dir. It has the environment of [Env], with
-// the settings of the context, such as those of [With]. It first unpacks a harness's copy of the runtime,
-// which a fresh clone has only as an archive. In a harness module it builds the server as its own module does.
+// Command returns a go command about the module around dir. It uses the workspace that the module is part of, if
+// any, since one that is only further up would keep the go command from loading anything. It has the settings of the
+// context, such as those of [With]. It first unpacks a harness's copy of the runtime, which a fresh clone has only as
+// an archive. In a harness module it builds the server as its own module does.
 func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	if abs, err := filepath.Abs(dir); err == nil { // else the go command fails as well
 		dir = abs

@@ -18,12 +18,7 @@ import (
 
 // Require lets the modules of the copy require the runtime and the package that tells
 // it what was injected, and adds both. With share the runtime is not in the copy.
-func (c *Copy) Require(runtime []Source, injected []byte, share bool) error {
-	return c.RequireFiles(runtime, []Source{{"injected.go", injected}}, share)
-}
-
-// RequireFiles is like Require, for an injected package with several files.
-func (c *Copy) RequireFiles(runtime, injected []Source, share bool) (err error) {
+func (c *Copy) Require(runtime, injected []Source, share bool) (err error) {
 	top := c.TopFolder() + "/"
 	rt, in := &Module{Path: Runtime, at: top + Runtime}, &Module{Path: Injected, at: top + Injected}
 	c.added = []*Module{rt, in}

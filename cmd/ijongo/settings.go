@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// setFlag is a flag that collects settings of a cluster's harness.
+// setFlag is a flag that collects settings of a harness.
 func setFlag(fs *flag.FlagSet, to *[]string) {
 	fs.Func("set", "use `NAME=VALUE` in all runs for a setting that the search would vary; may be repeated", func(text string) error {
 		name, _, ok := strings.Cut(text, "=")
