@@ -33,6 +33,7 @@ func TestContinuedLineReadsAsOne(t *testing.T) {
 		}
 		e := a.Directive.Args[0]
 		pos := e.Position(e.Node.(*ast.BinaryExpr).Y.Pos())
+		src = strings.TrimPrefix(src, "\ufeff")
 		offset := strings.Index(src, "last")
 		line := strings.Count(src[:offset], "\n") + 1
 		if pos.Offset != offset || pos.Line != line || pos.Column != 3 || s.FirstLine(line) != a.Pos.Line {

@@ -140,8 +140,8 @@ Runs:
               broken (default 200)
   -tags T     build with T
   -timeout D  first D:
-                a=1: an indented line that is too long for what remains of one hundred columns after
-                  the flag
+                a=1: an indented line that is too long for what remains of one hundred columns
+                  after the flag
 `
 	fs := flag.NewFlagSet("explain", flag.ContinueOnError)
 	fs.Bool("all", false, "print everything")
