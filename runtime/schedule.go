@@ -27,7 +27,7 @@ type Layout struct {
 	// Scenarios is set by a harness that also plays the text of a scenario as its input.
 	Scenarios bool
 
-	// OfNodes is set by package nodes. Its harness is a library's, which plays both bytes and scenarios.
+	// OfNodes is set by package nodes. Its harness runs in the worker, and plays both bytes and scenarios.
 	OfNodes bool
 
 	// Unchecked is set by a cluster that has no clients and no checks.

@@ -15,7 +15,7 @@ import (
 // The modules that are released together.
 const (
 	commandModule = "github.com/ijongo/ijongo"
-	libraryModule = commandModule + "/runtime"
+	runtimeModule = commandModule + "/runtime"
 )
 
 // release serves both modules of this repository to the go commands of a
@@ -27,12 +27,12 @@ func release(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("usage: release VERSION")
 	}
 	version, root, proxy := args[0], ts.Getenv("ROOT"), ts.MkAbs("proxy")
-	ts.Check(serve(proxy, module.Version{Path: libraryModule, Version: version}, filepath.Join(root, "runtime")))
+	ts.Check(serve(proxy, module.Version{Path: runtimeModule, Version: version}, filepath.Join(root, "runtime")))
 
-	// The command requires the library that is released with it.
+	// The command requires the runtime that is released with it.
 	copied := ts.MkAbs("released")
 	ts.Check(copyModule(copied, root))
-	edit := exec.Command("go", "mod", "edit", "-require="+libraryModule+"@"+version)
+	edit := exec.Command("go", "mod", "edit", "-require="+runtimeModule+"@"+version)
 	edit.Dir = copied
 	ts.Check(edit.Run())
 	ts.Check(serve(proxy, module.Version{Path: commandModule, Version: version}, copied))

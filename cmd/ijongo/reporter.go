@@ -23,7 +23,7 @@ type reporter struct {
 	json           bool
 	comment        bool                       // print Markdown at the end
 	why            bool                       // print at the end which annotations helped
-	terse          bool                       // a library is searched: print a failure once, and then no account
+	terse          bool                       // the target is no cluster: print a failure once, and then no account
 	keepGoing      bool                       // the search goes on after a failure
 	shrinking      bool                       // the log has said that the search only shrinks a failure from now on
 	printed        map[string]*folder.Failure // the failures that were printed at once, by name

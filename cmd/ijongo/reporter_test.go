@@ -36,9 +36,9 @@ func TestProgressThinsOut(t *testing.T) {
 	}
 }
 
-// TestLibraryFailureFitsScreen plays the README's first command on slow machines: the search takes up to 20
+// TestFailureOfNodesFitsScreen plays the README's first command on slow machines: the search takes up to 20
 // minutes, and shrinking ends after an hour with a long schedule. The script fuzz_raftsim runs the real command.
-func TestLibraryFailureFitsScreen(t *testing.T) {
+func TestFailureOfNodesFitsScreen(t *testing.T) {
 	const (
 		screen  = 35
 		opening = 4 // the lines before the search begins

@@ -191,7 +191,7 @@ func (m *model) coverage() string {
 	return text
 }
 
-// latest says when the coverage of a library last grew. Other searches know only when they last kept an input.
+// latest says when the coverage of bytes or nodes last grew. Other searches know only when they last kept an input.
 func latest(p *progress.Progress) (label, news string) {
 	switch g := p.Growth; {
 	case g != nil && g.Run == 0:

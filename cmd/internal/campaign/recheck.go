@@ -141,7 +141,7 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 	f.Name = folder.NameOf(f.Key+"\x00"+name, f.Key)
 	f.ScenarioFile = file
 	f.Committed = true
-	if !s.triage.Kind.Servers && f.Shrinks() { // the report of a library is a diagram
+	if !s.triage.Kind.Servers && f.Shrinks() { // the report of bytes or nodes is a diagram
 		traced, err := s.triage.Runner.Failure(f.ParsedInput(), s.desc).Trace(ctx)
 		if err != nil {
 			return err

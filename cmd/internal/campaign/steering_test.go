@@ -22,7 +22,7 @@ func TestChooseSteering(t *testing.T) {
 		{"at random", Config{Steer: wire.SteerOff}, true, wire.SteerOff, false},
 		{"aimed", Config{Goal: ijon.ChangeGoal}, true, wire.SteerOn, false},
 		{"guided", Config{AtOnce: true}, true, wire.SteerOn, false},
-		{"a library", Config{}, false, wire.SteerOff, true},
+		{"bytes", Config{}, false, wire.SteerOff, true},
 	} {
 		d := new(wire.Description)
 		if c.cluster {

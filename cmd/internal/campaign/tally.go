@@ -25,7 +25,7 @@ type tally struct {
 	restarts int // after a death
 	renewed  int // because they held too much memory
 	failures int
-	opened   bool                    // a worker has reported random runs of a library
+	opened   bool                    // a worker has reported random runs of bytes or nodes
 	guided   bool                    // a worker has reported other runs
 	records  map[string]wire.Reading // of this search, by the key of the annotation
 	finds    []progress.Find
@@ -90,7 +90,7 @@ func (t *tally) runs() uint64 {
 	return runs
 }
 
-// random reports whether feedback has guided no run of a library yet.
+// random reports whether feedback has guided no run of bytes or nodes yet.
 func (t *tally) random() bool { return t.opened && !t.guided }
 
 // noteRecord notes the record of a reading. The stats of a worker lack those of failing runs and of by clauses.

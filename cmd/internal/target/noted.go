@@ -19,8 +19,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// A Note has the build settings that the saved input of a library needs. They are in a comment after the input's last
-// value; see [args.Note].
+// A Note has the build settings that the saved input of bytes or nodes needs. They are in a comment after the input's
+// last value; see [args.Note].
 type Note struct {
 	build scenario.Build
 	at    string // the position of the comment, as file:line:col

@@ -22,6 +22,6 @@
 //	assert.Always(n > 0, "positive", nil)
 //	assert.Always(ijongo_sdkAlways(7, n > 0, "positive", nil))
 //
-// In a library harness, a wrapper replaces the results of package random, so that the input decides
+// Outside a cluster, a wrapper replaces the results of package random, so that the input decides
 // them. In a cluster the SDK's own source is deterministic.
 package antithesis

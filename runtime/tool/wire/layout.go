@@ -24,7 +24,7 @@ type Layout struct {
 // Scenarios. No other field implies that.
 func (l *Layout) IsCluster() bool { return l.Scenarios }
 
-// IsNodes reports whether the target is a harness of package nodes. That is a library and no cluster. It plays
+// IsNodes reports whether the target is a harness of package nodes. That is no cluster. It plays
 // bytes and scenarios of version 2, and converts bytes to a scenario; see Request.Read.
 func (l *Layout) IsNodes() bool { return l.OfNodes }
 

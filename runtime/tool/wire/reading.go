@@ -10,8 +10,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A Reading is what the runs of a library have seen of an annotation without bins. For a verb such as max that is the
-// record, its best value. For a verb such as set it is the list of values. All keys of a by clause share one Reading.
+// A Reading is what the runs of bytes or nodes have seen of an annotation without bins. For a verb such as max that is
+// the record, its best value. For a verb such as set it is the list of values. All keys of a by clause share one
+// Reading.
 type Reading struct {
 	Verb    ijon.Verb
 	Package string `json:",omitempty"`
@@ -124,7 +125,7 @@ func sortsBefore(a, b string) bool {
 	return len(a) < len(b)
 }
 
-// A Gain is what a run of a library has reached before any other run of its worker, whether or not the search
+// A Gain is what a run of bytes or nodes has reached before any other run of its worker, whether or not the search
 // keeps its input. The first run of a process always has one.
 type Gain struct {
 	Runs     uint64    // of this process until then

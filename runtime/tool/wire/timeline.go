@@ -8,7 +8,7 @@ import "strings"
 // shortening a long timeline.
 const EnvWholeTimeline = "IJONGO_WHOLE_TIMELINE"
 
-// Continued begins each further line of a row in the timeline of a library harness.
+// Continued begins each further line of a row in the timeline of bytes or nodes.
 const Continued = "      | "
 
 // Lines splits such a row into lines. Each line after the first is marked, so that it is not read as a new row.

@@ -139,9 +139,9 @@ type Description struct {
 	Counters         int               // edge counters
 	Annotations      []ijon.Annotation // indexed by ID
 	Items            []ijon.Item       // what has bins, in the order of the bins
-	Readings         []Reading         `json:",omitempty"` // of a library, all empty
-	Early            []int             `json:",omitempty"` // the counters of a library that were hit before the first run
-	Draws            bool              `json:",omitempty"` // a library takes random numbers, map orders or the time from its input
+	Readings         []Reading         `json:",omitempty"` // of bytes or nodes, all empty
+	Early            []int             `json:",omitempty"` // the counters of bytes or nodes that were hit before the first run
+	Draws            bool              `json:",omitempty"` // the code takes random numbers, map orders or the time from its input
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Servers          []string          `json:",omitempty"` // the packages of the code under test
 	Layout
@@ -177,7 +177,7 @@ type Stats struct {
 	Unsimulated string     `json:",omitempty"`        // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
 	Workloads   *Workloads `json:",omitempty"`        // of a simulated cluster
 	Untested    bool       `json:",omitempty"`        // every run was skipped
-	Random      bool       `json:",omitempty"`        // feedback has guided no run of a library yet
+	Random      bool       `json:",omitempty"`        // feedback has guided no run of bytes or nodes yet
 	Held        int64      `json:",omitempty"`        // the process exits because it retains this many bytes between runs
 	LeftFiles   bool       `json:",omitempty"`        // the worker ends because its runs have left too many files open; another one goes on
 	Why         *Why       `json:",omitempty"`        // every few seconds, and at the end
@@ -210,7 +210,7 @@ type Yield struct {
 	Admitted uint64 // inputs kept for it, in the corpus or the archive
 	Known    uint64 `json:",omitempty" sum:"max"` // inputs found in the folder that it was a reason for
 	Led      uint64 // finds made from such an input
-	Gained   uint64 `json:",omitempty"` // runs of a library with a new edge or bin, of which such an input is an ancestor
+	Gained   uint64 `json:",omitempty"` // runs of bytes or nodes with a new edge or bin, of which such an input is an ancestor
 	Failures uint64 // kinds of failures of which such an input is an ancestor
 	Runs     uint64 // made from such an input
 	Cost     float64
@@ -340,7 +340,7 @@ type Outcome struct {
 	Skipped  bool     // t.Skip
 	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run
 
-	UsedClock bool `json:",omitempty"` // in answer to a Request: a library has used the clock that follows from its input
+	UsedClock bool `json:",omitempty"` // in answer to a Request: the code has used the clock that follows from its input
 
 	RecoveryHasAsked bool `json:",omitempty"` // in answer to a Request: nodes have had a request that is no step of the input
 }

@@ -14,7 +14,7 @@ import (
 
 // An accountant keeps the account of a worker.
 //
-// It reads the CPU time after each run of an executor. The run of a library may take less time than
+// It reads the CPU time after each run of an executor. The run of bytes or nodes may take less time than
 // that would. So there it only reads the clock, when the kind of run changes, and divides the CPU time
 // of a statement in proportion.
 type accountant struct {
@@ -23,7 +23,7 @@ type accountant struct {
 	dearest wire.Account             // only the dearest runs of this process
 	cpu     time.Duration            // of this process and its children, up to which it is booked
 
-	// Of a library:
+	// Of bytes or nodes:
 	laps  []wire.Part // the time by the clock that each kind has had since the last statement
 	lap   *wire.Part  // that of the latest run, or nil
 	since time.Time   // when it began to count
@@ -93,7 +93,7 @@ func ending(ran *run.Outcome, o *wire.Outcome) string {
 	return "no failure"
 }
 
-// beginLap counts a run of a library that is about to begin.
+// beginLap counts a run of bytes or nodes that is about to begin.
 func (a *accountant) beginLap(kind string) {
 	if a.lap == nil || a.lap.Name != kind {
 		a.endLap()
@@ -110,7 +110,7 @@ func (a *accountant) endLap() {
 	}
 }
 
-// bookLaps divides the CPU time since the last statement among the runs of a library.
+// bookLaps divides the CPU time since the last statement among the runs of bytes or nodes.
 func (a *accountant) bookLaps() {
 	if a.endLap(); len(a.laps) == 0 {
 		return

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A passing lets the runs of a library go past the violations of known annotations, and lists
+// A passing lets the runs of bytes or nodes go past the violations of known annotations, and lists
 // those of the run in progress. In a cluster the executor does that.
 type passing struct {
 	mu       sync.Mutex

@@ -20,7 +20,7 @@ type server struct {
 	declared bool              // there are bins, and pairs guide nothing
 	feedback feedback.Run
 	cover    *coverage
-	gains    *gains       // nil unless the server counts the coverage of a library
+	gains    *gains       // nil unless the server counts the coverage of bytes or nodes
 	played   *wire.Played // of the run in progress, if nodes have read its input
 	failed   error
 }

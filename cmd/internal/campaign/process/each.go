@@ -12,7 +12,7 @@ import (
 )
 
 // long is a run that is worth a process of its own. That of a cluster takes a second, and one
-// of a library driven step by step less than a millisecond.
+// of bytes or nodes less than a millisecond.
 const long = 50 * time.Millisecond
 
 // Each runs inputs, and yields their outcomes in the same order. Long runs share the cores.

@@ -73,8 +73,8 @@ type Progress struct {
 	Goal        string          `json:",omitempty"` // of the search; only what is new for it is a find
 	LastFindRun uint64          `json:",omitempty"` // how many runs had been made at the last find
 	LateFinds   int             `json:",omitempty"` // finds in the last quarter of the runs
-	Growth      *Growth         `json:",omitempty"` // of a library, unless afl-fuzz searches
-	Random      bool            `json:",omitempty"` // feedback has guided no run of a library yet, so no input has been kept
+	Growth      *Growth         `json:",omitempty"` // of bytes or nodes, unless afl-fuzz searches
+	Random      bool            `json:",omitempty"` // feedback has guided no run of bytes or nodes yet, so no input has been kept
 	Tested      *tested.Summary `json:",omitempty"`
 
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
@@ -182,7 +182,7 @@ func (p Progress) Steady() float64 {
 	return float64(p.Equal) / float64(p.Checked)
 }
 
-// Growth says when the search of a library has reached an edge, a bin or a value that no search in its directory
+// Growth says when the search of bytes or nodes has reached an edge, a bin or a value that no search in its directory
 // had reached. With a goal, only the bins and values of the goal count.
 //
 // Growth differs from a [Find], which is an input that the search keeps. The first random runs reach new code but are

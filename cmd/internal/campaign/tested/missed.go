@@ -16,8 +16,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// worthRunning chooses a function to recommend to the author of a library's harness, or returns nil. Missed are the
-// functions that never ran. It skips concurrent functions, because such a harness has to avoid goroutines, and
+// worthRunning chooses a function to recommend to the author of a harness of bytes or nodes, or returns nil. Missed are
+// the functions that never ran. It skips concurrent functions, because such a harness has to avoid goroutines, and
 // those that only print or parse text, such as String methods. It also skips the functions of the harness itself.
 func worthRunning(missed []cover.Function, read func(file string) ([]byte, error)) *cover.Function {
 	decls := declarations(missed, read)

@@ -25,7 +25,7 @@ type Summary struct {
 
 	Goals []Goal `json:",omitempty"`
 
-	// Of a library:
+	// Of bytes or nodes:
 	Readings []wire.Reading     `json:",omitempty"` // the annotations without bins
 	Items    []table.ItemReport `json:",omitempty"` // the annotations with bins, named with their groups
 }
@@ -39,7 +39,7 @@ var Assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventuall
 // Of sums up a profile of the target, except for its goals.
 func Of(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Summary {
 	t := new(Summary)
-	isLibrary := !engine.Of(d).Servers
+	inProcess := !engine.Of(d).Servers
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true
@@ -64,12 +64,12 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	slices.SortStableFunc(t.Largest, func(a, b cover.Function) int { return cmp.Compare(b.Edges, a.Edges) })
 	switch {
 	case source == nil:
-	case isLibrary:
+	case inProcess:
 		t.Next = worthRunning(t.Largest, source)
 	default:
 		t.Next = worthCalling(t.Largest, dependencies, source)
 	}
-	if isLibrary {
+	if inProcess {
 		t.Readings = p.Readings
 		t.Items = itemReports(p)
 	}
@@ -77,7 +77,7 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
 		if !slices.Contains(Assertions, ijon.Verb(i.Kind)) {
-			if isLibrary && Forbids(i.Bins) {
+			if inProcess && Forbids(i.Bins) {
 				t.Assertions++
 			}
 			continue

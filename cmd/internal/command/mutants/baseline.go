@@ -74,7 +74,7 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 	defer c.Folder.Close() // it only releases the lock
 	c.Seed, c.Workers, c.Execs = s.Seed, 1, s.baselineRuns()+uint64(len(s.desc.Seeds))
 	c.Testdata, c.KeepGoing, c.Unminimized, c.ConfirmOnce = "", true, true, true
-	if c.Inputs, c.AtOnce = s.inputs, len(s.inputs) > 0; !engine.Of(s.desc).Servers { // a library runs them all first
+	if c.Inputs, c.AtOnce = s.inputs, len(s.inputs) > 0; !engine.Of(s.desc).Servers { // the other engines run them all first
 		c.Execs += uint64(len(s.inputs))
 	}
 	c.Reached = func(r *wire.MutantReach) { b.Runs = append(b.Runs, *r) }

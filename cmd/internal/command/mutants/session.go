@@ -46,7 +46,7 @@ type Options struct {
 // The default of Options.Execs.
 const (
 	ClusterExecs = 12
-	LibraryExecs = 3000
+	OtherExecs   = 3000
 )
 
 // A Session judges the mutants of one target.
@@ -206,7 +206,7 @@ func (s *Session) defaultExecs() uint64 {
 	if engine.Of(s.desc).Costly {
 		return ClusterExecs
 	}
-	return LibraryExecs
+	return OtherExecs
 }
 
 // work judges the mutants of this shard that have no verdict.

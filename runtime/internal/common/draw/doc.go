@@ -1,6 +1,6 @@
 //go:build go1.26
 
-// Package draw holds what a run of a library's harness takes from its input in place of chance: streams of
+// Package draw holds what a run of bytes or nodes takes from its input in place of chance: streams of
 // numbers, a clock, and an order of pointers. Package seeded gives them to the code under test.
 //
 // Each place in that code has a [Stream] for each node. The n-th number of a stream is a hash of the run's

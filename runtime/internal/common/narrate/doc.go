@@ -1,6 +1,6 @@
 //go:build go1.26
 
-// Package narrate completes the timeline of a library harness, so that each event says what it did
+// Package narrate completes the timeline of a harness of bytes, so that each event says what it did
 // even if the harness logs nothing.
 //
 // Package sim reports what happens to its network, and ijon.Node reports which node acts. A
