@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 

@@ -2,11 +2,11 @@ package shrink
 
 import (
 	"fmt"
-	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 

@@ -1,7 +1,6 @@
 package shrink
 
 import (
-	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"go/parser"
 	"go/token"
 	"os"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 )
 
 const root = "../.."

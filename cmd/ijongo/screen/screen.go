@@ -10,7 +10,6 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/report"
 )
 
 // A Screen shows a campaign while Run runs. What it receives before or after that is lost.
@@ -43,12 +42,11 @@ func (s *Screen) Run() error {
 // Close ends Run and restores the terminal.
 func (s *Screen) Close() { s.program.Quit() }
 
-// Progress, Failure and State update the screen.
+// Progress and State update the screen.
 func (s *Screen) Progress(p progress.Progress) { s.program.Send(p) }
-func (s *Screen) Failure(f *folder.Failure)    { s.Report(f, report.Finding(f, nil)) }
 func (s *Screen) State(word string)            { s.program.Send(State(word)) }
 
-// Report is like Failure, with the text to show. Its first line says what went wrong.
+// Report adds a failure, with the text to show. The first line of the text says what went wrong.
 func (s *Screen) Report(f *folder.Failure, text string) { s.program.Send(finding{f, text}) }
 
 // Write shows the last line of text at the bottom.

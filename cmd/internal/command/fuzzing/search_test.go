@@ -19,7 +19,7 @@ func TestCheck(t *testing.T) {
 		"-name: name corpus":               func(s *Search) { s.Spec.Campaign = "corpus" },
 		"-engine x":                        func(s *Search) { s.Engine = "x" },
 		"-mutator is for -engine afl":      func(s *Search) { s.Mutator = "m.so" },
-		"-x events is for -engine native:": func(s *Search) { s.Engine, s.Given["-x events"] = AFL, true },
+		"-x length is for -engine native:": func(s *Search) { s.Engine, s.Given["-x length"] = AFL, true },
 	} {
 		s := &Search{Engine: Native, Config: campaign.Config{Workers: 1, Steer: wire.SteerOn}, Given: map[string]bool{}}
 		change(s)
