@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"encoding/gob"
+	"io"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -94,6 +96,13 @@ func TestWatcherCountsStages(t *testing.T) {
 	w := watch(nil, runs(1, 10, nil), runs(2, 3, map[string]uint64{"a": 1}), runs(3, 7, map[string]uint64{"a": 4}), runs(61, 9, map[string]uint64{"b": 1}))
 	if want := (map[string]Visits{"a": {Cost{CPU: 2, Runs: 13}, 5}}); !reflect.DeepEqual(w.Stages, want) || w.Spent.Runs != 20 {
 		t.Errorf("%v in %d runs, want %v in 20", w.Stages, w.Spent.Runs, want)
+	}
+}
+
+// A job reaches its process through package gob, which refuses some types of field, even in a nil struct.
+func TestAJobCanBeSent(t *testing.T) {
+	if err := gob.NewEncoder(io.Discard).Encode(&Job{Subject: ledger}); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -28,7 +28,6 @@ type Config struct {
 	Testdata    string         // directory for failing inputs in go test's format, "" for none
 	Time        time.Duration  // of the search, and a few seconds more for minimizing; 0 is no limit
 	Execs       uint64         // runs of all workers together; 0 is no limit
-	Events      uint64         // of schedules that they play together, to the end of a run; 0 is no limit
 	Length      int            // of random inputs, in events or bytes; 0 is self-tuned
 	Seed        uint64
 	Workers     int
@@ -192,10 +191,8 @@ func RunInTemp(ctx context.Context, c Config) (_ *Result, err error) {
 
 func (c *Config) fill() {
 	c.Workers = max(1, c.Workers)
-	for _, limit := range []uint64{c.Execs, c.Events} {
-		if limit > 0 {
-			c.Workers = int(min(uint64(c.Workers), limit))
-		}
+	if c.Execs > 0 {
+		c.Workers = int(min(uint64(c.Workers), c.Execs))
 	}
 	if c.Logf == nil {
 		c.Logf = func(string, ...any) {}

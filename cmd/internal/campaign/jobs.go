@@ -33,7 +33,7 @@ type jobs struct {
 }
 
 // byRuns reports whether the search ends after some runs, and at no time.
-func (c *Config) byRuns() bool { return c.Time == 0 && (c.Execs > 0 || c.Events > 0) }
+func (c *Config) byRuns() bool { return c.Time == 0 && c.Execs > 0 }
 
 // isRepeat reports whether a failing run is to be compared with what is known of its key.
 func (s *search) isRepeat(o *wire.Outcome) bool {

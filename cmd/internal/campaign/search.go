@@ -159,11 +159,10 @@ func (s *search) startWorkers(observing, ctx context.Context) error {
 // or ctx ends.
 func (s *search) worker(i int) func(ctx context.Context) error {
 	runs := share(s.Execs, s.Workers, i)
-	events := share(s.Events, s.Workers, i)
 	if s.AFL != nil {
 		return (&instance{search: s, index: i, quota: runs}).run
 	}
-	return (&worker{search: s, index: i, quota: quota{runs, events}}).run
+	return (&worker{search: s, index: i, quota: runs}).run
 }
 
 // share returns the part of all runs or events for worker i.

@@ -30,7 +30,7 @@ const (
 type worker struct {
 	*search
 	index int
-	quota quota
+	quota uint64     // runs; 0 is no limit
 	ran   uint64     // by earlier processes
 	spent wire.Spent // by earlier processes
 	now   wire.Spent // by this process, as it last reported
@@ -42,11 +42,8 @@ type worker struct {
 	spilled bool // it has filled /dev/shm
 }
 
-// A quota is the number of runs and events of a worker; 0 is no limit.
-type quota struct{ runs, events uint64 }
-
 func (w *worker) exhausted() bool {
-	return w.quota.runs > 0 && w.ran >= w.quota.runs || w.quota.events > 0 && w.spent.Events >= w.quota.events
+	return w.quota > 0 && w.ran >= w.quota
 }
 
 func (w *worker) run(ctx context.Context) error {
@@ -146,11 +143,8 @@ func (w *worker) wire(restarts int) wire.Config {
 		c.Shard = w.Shard - 1
 		c.Shards = w.Shards
 	}
-	if w.quota.runs > 0 {
-		c.Execs = w.quota.runs - w.ran
-	}
-	if w.quota.events > 0 {
-		c.Events = w.quota.events - w.spent.Events
+	if w.quota > 0 {
+		c.Execs = w.quota - w.ran
 	}
 	return c
 }

@@ -18,12 +18,15 @@ type Pace struct {
 	begin   time.Time
 	workers int
 	over    <-chan struct{} // closed when the search has ended
-	Awaited atomic.Bool     // the workers wait for these runs, so they starve nothing
+	awaited atomic.Bool     // the workers wait for these runs, so they starve nothing
 
 	turn    sync.Mutex  // held while a run waits
 	holding atomic.Bool // a run waits
 	spent   atomic.Int64
 }
+
+// SetAwaited says whether the workers wait for these runs. If they do, no run is held back.
+func (p *Pace) SetAwaited(awaited bool) { p.awaited.Store(awaited) }
 
 // due returns how long the next run has to wait.
 func (p *Pace) due(now time.Time) time.Duration {
@@ -32,7 +35,7 @@ func (p *Pace) due(now time.Time) time.Duration {
 
 // start waits until a run may begin, or ctx ends. The caller calls done after the run.
 func (p *Pace) start(ctx context.Context) (done func()) {
-	if p == nil || p.Awaited.Load() {
+	if p == nil || p.awaited.Load() {
 		return func() {}
 	}
 	p.turn.Lock()

@@ -127,7 +127,7 @@ func (r *Refiner) SetWaiting(failures int) { r.budget.waiting.Store(int64(failur
 // SetAwaited says whether the workers wait for the refiner. If they do, its runs are not held back for their sake.
 func (r *Refiner) SetAwaited(awaited bool) {
 	if r.pace != nil {
-		r.pace.Awaited.Store(awaited)
+		r.pace.SetAwaited(awaited)
 	}
 }
 
