@@ -31,7 +31,7 @@ func progressAt(n int) progress.Progress {
 		Arms:    []wire.Arm{{Name: "random", Share: 1.0 / 3, Finds: 17}, {Name: "archive", Share: 0.5, Finds: 94}, {Name: "edges", Share: 1.0 / 6, Finds: 12}},
 		Checked: 1000, Equal: 998, Unstable: []string{"set luck"}, Muted: []string{"set term, index"},
 		Channels: []wire.Channel{{Name: "edges", Finds: 73}, {Name: "bins", Finds: 136}},
-		Finds:    []progress.Find{{When: 3 * time.Second, Why: "edges+1", For: []string{"edges"}}, {When: 58 * time.Second, Why: "bins+2", For: []string{"cross cluster.election", "point node.role"}}},
+		KeptFor:  []string{"cross cluster.election", "point node.role"},
 		LastFind: time.Duration(n)*time.Second - 2*time.Second, Failures: 1,
 	}
 }
@@ -207,7 +207,7 @@ func TestSpark(t *testing.T) {
 }
 
 func TestKeptInputIsNotTheLastNew(t *testing.T) {
-	p := &progress.Progress{Elapsed: time.Minute, LastFind: time.Minute, Finds: make([]progress.Find, 1)}
+	p := &progress.Progress{Elapsed: time.Minute, LastFind: time.Minute}
 	p.Growth = &progress.Growth{Run: 7, When: time.Second, What: "cover elected"}
 	if label, news := latest(p); label != "last new" || news != "59s ago, cover elected" {
 		t.Errorf("got %s: %s", label, news)

@@ -198,9 +198,8 @@ func latest(p *progress.Progress) (label, news string) {
 		return "last new", "nothing in this search"
 	case g != nil:
 		return "last new", clock(p.Elapsed-g.When) + " ago, " + g.What
-	case len(p.Finds) > 0:
-		reasons := p.Finds[len(p.Finds)-1].For
-		return "last kept", strings.Join(append([]string{clock(p.Elapsed-p.LastFind) + " ago"}, reasons...), ", ")
+	case p.LastFind > 0:
+		return "last kept", strings.Join(append([]string{clock(p.Elapsed-p.LastFind) + " ago"}, p.KeptFor...), ", ")
 	}
 	return "", ""
 }

@@ -77,7 +77,6 @@ type Config struct {
 
 	NoSeeds     bool // leave out the inputs of f.Add and testdata
 	ConfirmOnce bool // one more failing run confirms a failure
-	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
 
 	// Inputs are added to the corpus, as the seeds of the target are.
 	Inputs [][]byte

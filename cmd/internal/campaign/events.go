@@ -7,9 +7,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -18,51 +16,13 @@ import (
 // own goroutine, and sends events instead of changing the state of the search.
 type event = any
 
-// A worker sends these events while its process searches.
-type (
-	// costReported carries a message that says what all processes of the worker have cost, for [Config.Received].
-	costReported struct{ message wire.Message }
-
-	// statsReported carries the counts of the worker's current process.
-	statsReported struct {
-		worker int
-		stats  wire.Stats
-		afl    *afl.Stats // nil unless the worker is an instance of AFL++
-	}
-
-	// inputKept says that an input has entered the corpus.
-	inputKept struct {
-		worker int
-		find   *wire.Find
-	}
-
-	// inputCovered says which bins an input covers.
-	inputCovered struct {
-		worker  int
-		covered *wire.Covered
-	}
-
-	// coverageGained carries the edges, bins and values that were new in a run.
-	coverageGained struct {
-		worker int
-		gain   *wire.Gain
-	}
-
-	// crossesChanged carries the bins of automatic crosses whose counts have grown.
-	crossesChanged struct{ crosses []wire.Cross }
-
-	// mutantsReached says which mutants an input reaches.
-	mutantsReached struct{ reach *wire.MutantReach }
-
-	// runFailed carries a failing run that its process has survived.
-	runFailed struct {
-		outcome wire.Outcome
-		number  repro.RunNumber
-	}
-
-	// runsSetAside counts failing runs that the process does not report as failures.
-	runsSetAside struct{ aside wire.Aside }
-)
+// messageReceived carries a message of a worker's process. Its Spent is the sum over all processes of the worker.
+type messageReceived struct {
+	wire.Message
+	worker int
+	ran    uint64     // the runs of the worker's earlier processes
+	afl    *afl.Stats // nil unless the worker is an instance of AFL++
+}
 
 // A worker sends these events when its process has ended.
 type (
@@ -76,10 +36,8 @@ type (
 
 	// processDied carries the run in which the process has crashed or hung.
 	processDied struct {
-		outcome wire.Outcome
-		number  repro.RunNumber
-		causes  []ijon.ID   // the annotations that have led to the run
-		stop    chan<- bool // receives whether the worker is to stop
+		triage.Suspect
+		spent wire.Spent // by all processes of the worker
 	}
 
 	// processRenewed says that the process held too much memory, and is replaced.
@@ -87,9 +45,6 @@ type (
 
 	// instanceRestarted says that afl-fuzz was killed, and is started again.
 	instanceRestarted struct{}
-
-	// workerNote is a line for the user.
-	workerNote struct{ text string }
 
 	// workerEnded is the last event of a worker.
 	workerEnded struct{ err error }
@@ -116,37 +71,17 @@ type jobEnded struct{ err error }
 // receive applies an event to the state of the search.
 func (s *search) receive(e event) {
 	switch e := e.(type) {
-	case costReported:
-		s.Received(e.message)
-	case statsReported:
-		s.receiveStats(e)
-	case inputKept:
-		s.tally.found(e.worker, e.find)
-	case inputCovered:
-		s.tally.ran(e.worker, e.covered.Runs)
-		s.fail(s.cover.Receive(e.covered, time.Since(s.tally.begin)))
-	case coverageGained:
-		s.receiveGain(e.worker, e.gain)
-	case crossesChanged:
-		s.cover.ReceiveCrosses(e.crosses)
-	case mutantsReached:
-		s.Reached(e.reach)
-	case runFailed:
-		s.addSuspect(triage.Suspect{Outcome: e.outcome, FoundIn: e.number}, compareByCause)
-	case runsSetAside:
-		s.notePatterns(e.aside)
-		s.examineOrSetAside(e.aside)
-
+	case messageReceived:
+		s.receiveMessage(e)
 	case processEnded:
 		s.receiveProcessEnd(e)
 	case processDied:
-		s.addSuspect(triage.Suspect{Outcome: e.outcome, FoundIn: e.number, Died: true, Causes: e.causes, Stop: e.stop}, compareByKey)
+		s.Received(wire.Message{Failure: &e.Outcome, Spent: &e.spent})
+		s.addSuspect(e.Suspect, compareByKey)
 	case processRenewed:
 		s.receiveRenewal(e)
 	case instanceRestarted:
 		s.tally.restarts++
-	case workerNote:
-		s.Logf("%s", e.text)
 	case workerEnded:
 		s.receiveWorkerEnd(e)
 
@@ -175,14 +110,40 @@ func (s *search) receive(e event) {
 	}
 }
 
-func (s *search) receiveStats(e statsReported) {
-	s.cover.Forgot(e.stats.Forgotten)
-	skippedAll := e.stats.Done && e.stats.Untested
-	if skippedAll && e.worker == 0 { // one warning is enough
-		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.stats.Execs, "run"))
+func (s *search) receiveMessage(m messageReceived) {
+	if m.Spent != nil {
+		s.Received(m.Message)
 	}
-	s.tally.receive(e.worker, e.stats)
-	s.tally.receiveAFL(e.worker, e.afl)
+	switch {
+	case m.Failure != nil:
+		s.addSuspect(triage.Suspect{Outcome: *m.Failure, FoundIn: s.runNumber(m.worker, m.ran+m.Run)}, compareByCause)
+	case m.Stats != nil:
+		s.receiveStats(m.worker, m.Stats)
+		s.tally.receiveAFL(m.worker, m.afl)
+	case m.Find != nil:
+		s.tally.found(m.worker, m.Find)
+	case m.Covered != nil:
+		s.tally.ran(m.worker, m.Covered.Runs)
+		s.fail(s.cover.Receive(m.Covered, time.Since(s.tally.begin)))
+	case m.Gain != nil:
+		s.receiveGain(m.worker, m.Gain)
+	case m.Crosses != nil:
+		s.cover.ReceiveCrosses(*m.Crosses)
+	case m.Reach != nil:
+		s.Reached(m.Reach)
+	case m.Aside != nil:
+		s.notePatterns(*m.Aside)
+		s.examineOrSetAside(*m.Aside)
+	}
+}
+
+func (s *search) receiveStats(worker int, stats *wire.Stats) {
+	s.cover.Forgot(stats.Forgotten)
+	skippedAll := stats.Done && stats.Untested
+	if skippedAll && worker == 0 { // one warning is enough
+		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(stats.Execs, "run"))
+	}
+	s.tally.receive(worker, *stats)
 }
 
 func (s *search) receiveProcessEnd(e processEnded) {

@@ -121,9 +121,8 @@ type aflProcess struct {
 	before afl.Stats // of earlier sessions in the directory
 	ended  chan struct{}
 
-	stats  afl.Stats // its last statistics
-	newest corpus.File
-	count  int // of entries in its queue
+	stats afl.Stats // its last statistics
+	count int       // of entries in its queue
 }
 
 func (i *instance) launch() (*aflProcess, error) {
@@ -246,24 +245,10 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			count := p.count
 			p.scan()
 			if p.count > count && count > 0 {
-				name := filepath.Base(p.newest.Path)
-				i.events <- inputKept{i.index, &wire.Find{File: name, Why: madeBy(name)}}
+				i.events <- messageReceived{Message: wire.Message{Find: new(wire.Find)}, worker: i.index}
 			}
 		}
 	}
-}
-
-// madeBy returns the origin of an entry, which is in its name: a mutator, or another
-// queue.
-func madeBy(name string) string {
-	for _, part := range strings.Split(name, ",") {
-		for prefix, say := range map[string]string{"op:": "afl-fuzz ", "sync:": "from "} {
-			if how, ok := strings.CutPrefix(part, prefix); ok {
-				return say + how
-			}
-		}
-	}
-	return "afl-fuzz"
 }
 
 // abandon kills the process if it has not ended.
@@ -289,7 +274,7 @@ func (p *aflProcess) scan() (runs uint64) {
 	}
 	root, writer := filepath.Split(p.dir)
 	if files, err := corpus.Files(root, writer); err == nil && len(files) > 0 {
-		p.count, p.newest = len(files), files[len(files)-1]
+		p.count = len(files)
 	}
 	p.stats.Crashes, p.stats.Hangs = saved(p.dir, "crashes"), saved(p.dir, "hangs")
 	return p.runs()
@@ -310,5 +295,5 @@ func saved(dir, kind string) (n int) {
 func (i *instance) report(p *aflProcess) {
 	s := p.stats
 	stats := wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}
-	i.events <- statsReported{worker: i.index, stats: stats, afl: &s}
+	i.events <- messageReceived{Message: wire.Message{Stats: &stats}, worker: i.index, afl: &s}
 }

@@ -41,7 +41,7 @@ func (c *Config) checkGoal(d *wire.Description) error {
 // fit reduces the workers, and the processes that examine failures, to what the host allows.
 func (c *Config) fit(ctx context.Context, d *wire.Description) (err error) {
 	free, wanted := limits.Host().Free(), c.Workers+runtime.GOMAXPROCS(0)
-	n, cluster := free.Fit(wanted, process.LeastNeed), d.Random > 0
+	n, cluster := free.Fit(wanted, process.LeastNeed), engine.Of(d).Servers
 	if cluster { // the empty input of another target says little
 		if n, err = c.Target.Capacity(ctx, c.Timeout, wanted); err != nil {
 			return err
@@ -61,7 +61,7 @@ func (c *Config) fit(ctx context.Context, d *wire.Description) (err error) {
 	}
 	cache := limits.Amount{Memory: cmp.Or(c.Target.SnapshotMemory, wire.DefaultSnapshotMemory), Tasks: wire.MaxSnapshotProcesses}
 	// Of n+1 caches, one stands for the runs.
-	if cluster && cache.Memory > 0 && !c.NoSnapshots && free.Fit(c.Workers+1, cache) <= c.Workers {
+	if cluster && cache.Memory > 0 && free.Fit(c.Workers+1, cache) <= c.Workers {
 		c.Logf("the host's limits leave %v: snapshots are dropped when a third of that remains", free)
 	}
 	return nil
@@ -85,7 +85,7 @@ func (c *Config) seed(d *wire.Description) error {
 	switch {
 	case n == 1:
 		c.Logf("resuming: 1 corpus entry, which an earlier search has kept")
-	case n > 0 && d.Random > 0 && c.AFL == nil:
+	case n > 0 && engine.Of(d).Servers && c.AFL == nil:
 		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
 	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)
@@ -113,7 +113,7 @@ func (c *Config) checkSteering(d *wire.Description) error {
 
 // drawsSteps reports whether the target has a search of its own, which draws scenarios instead of bytes.
 func (c *Config) drawsSteps(d *wire.Description) bool {
-	return c.AFL == nil && (d.Random > 0 || engine.Of(d).Strikes && !c.AsBytes)
+	return c.AFL == nil && (engine.Of(d).Servers || engine.Of(d).Strikes && !c.AsBytes)
 }
 
 // chooseSteering decides how a target is searched. No channel of the engine guides a search that draws steps.

@@ -24,8 +24,8 @@ const (
 // report sums up the search so far, and passes the result to stats.jsonl and to [Config.Progress].
 func (s *search) report() progress.Progress {
 	p := s.tally.progress()
+	p.Failures = len(s.found)
 	if status := s.refiner.Status(); status != nil {
-		p.Minimising = status.Size
 		p.Shrinking = status.String()
 	}
 	if s.confirming != nil {
@@ -39,7 +39,10 @@ func (s *search) report() progress.Progress {
 	if p.Steering != nil && s.Near == nil { // with -near the user has chosen the calls, which may be meant to fail
 		p.Steering.Operations = p.Account.Calls
 	}
-	s.cover.Show(&p) // this also updates the hits that facts reads
+	s.cover.Show(&p) // this also updates the hits, which the evaluations need
+	if s.last {
+		s.evaluations = s.cover.Evaluations()
+	}
 	progress.AddVerdict(&p, s.facts())
 	if s.last {
 		p.Unmatched = s.unmatchedPatterns(&p)
@@ -117,7 +120,7 @@ func (s *search) facts() progress.Facts {
 		NotRechecked:  s.notRechecked,
 	}
 	if s.ended && !s.SharesChecks && s.Near == nil {
-		facts.Evaluations = s.cover.Evaluations()
+		facts.Evaluations = s.evaluations
 	}
 	return facts
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/internal/base/fatal"
@@ -55,6 +56,7 @@ type search struct {
 	seen         map[string]bool  // keys that have been queued
 	found        []*folder.Failure
 	needs        []advice.Need              // of those failures, once the search has ended
+	evaluations  progress.Evaluations       // of the annotated checks, likewise
 	unconfirmed  map[string]*folder.Failure // saved suspects, by key
 	gone         bool                       // ctx has ended
 	ended        bool                       // the search has ended without an error, and every run has its class
@@ -129,7 +131,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.cover.ShortenDifferences(ctx, process.NewRunner(s.Target, s.Timeout)))
 	s.fail(s.cover.Save(p))
 	s.write(folder.Line{Type: "end", Interrupted: ctx.Err() != nil})
-	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.cover.Evaluations(), Interrupted: ctx.Err() != nil}, s.result()
+	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.evaluations, Interrupted: ctx.Err() != nil}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until
@@ -165,7 +167,7 @@ func (s *search) worker(i int) func(ctx context.Context) error {
 	return (&worker{search: s, index: i, quota: runs}).run
 }
 
-// share returns the part of all runs or events for worker i.
+// share returns the part of all runs for worker i.
 func share(all uint64, workers, i int) uint64 {
 	n := all / uint64(workers)
 	if uint64(i) < all%uint64(workers) {

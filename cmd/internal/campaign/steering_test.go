@@ -26,7 +26,7 @@ func TestChooseSteering(t *testing.T) {
 	} {
 		d := new(wire.Description)
 		if c.cluster {
-			d.Random = 1
+			d.Scenarios = true
 		}
 		c.config.Feedback = []string{"edges"}
 		c.config.fill()

@@ -143,7 +143,6 @@ func (s *search) confirmed(v triage.Suspect) {
 
 // addFailure counts a failure when it has been recorded.
 func (s *search) addFailure(f *folder.Failure) {
-	s.tally.failed()
 	s.found = append(s.found, f)
 	s.Failed(f)
 	if !s.KeepGoing {
@@ -197,7 +196,6 @@ func (s *search) settle(v triage.Suspect) {
 func (s *search) reportUnconfirmed() {
 	for _, key := range slices.Sorted(maps.Keys(s.unconfirmed)) {
 		f := s.unconfirmed[key]
-		s.tally.failed()
 		s.found = append(s.found, f)
 		s.write(folder.Line{Type: "failure", Failure: f})
 		s.Minimized(f)

@@ -22,16 +22,14 @@ type tally struct {
 	afl      []afl.Stats  // last report of each instance of AFL++, if there are any
 	past     wire.Stats   // the sum of the processes that have ended
 	alive    int
-	restarts int // after a death
-	renewed  int // because they held too much memory
-	failures int
+	restarts int                     // after a death
+	renewed  int                     // because they held too much memory
 	opened   bool                    // a worker has reported random runs of bytes or nodes
 	guided   bool                    // a worker has reported other runs
 	records  map[string]wire.Reading // of this search, by the key of the annotation
-	finds    []progress.Find
-	findRuns []uint64 // how many runs all workers had made at each find
+	keptFor  []string                // of the last find
+	findRuns []uint64                // how many runs all workers had made at each find
 	lastFind time.Duration
-	lastFail time.Duration
 	lastRuns uint64
 	lastRate uint64
 	lastTime time.Time
@@ -100,22 +98,12 @@ func (t *tally) noteRecord(r *wire.Reading) {
 	}
 }
 
-// lastFinds is how many finds the tally remembers.
-const lastFinds = 8
-
 // found notes an input that a worker kept.
 func (t *tally) found(worker int, f *wire.Find) {
 	t.ran(worker, f.Runs)
 	t.findRuns = append(t.findRuns, t.runs())
 	t.lastFind = time.Since(t.begin)
-	t.finds = append(t.finds, progress.Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
-	t.finds = t.finds[max(0, len(t.finds)-lastFinds):]
-}
-
-// failed counts a failure.
-func (t *tally) failed() {
-	t.failures++
-	t.lastFail = time.Since(t.begin)
+	t.keptFor = f.For
 }
 
 // credit adds what a process could not report because it died.
@@ -147,8 +135,8 @@ func (t *tally) sums() (now, all wire.Stats) {
 func (t *tally) progress() progress.Progress {
 	now, all := t.sums()
 	p := progress.Progress{
-		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures,
-		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds), AFL: t.instances(), Random: t.random(),
+		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed,
+		LastFind: t.lastFind, KeptFor: t.keptFor, AFL: t.instances(), Random: t.random(),
 
 		Corpus: now.Corpus, Values: now.Values, Cells: now.Cells, Edges: now.Edges, Length: now.Length,
 		Unstable: now.Unstable, Muted: now.Muted, Arms: t.meanShares(now.Arms), Mutators: t.meanShares(now.Mutators),

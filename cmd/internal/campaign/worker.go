@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/death"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -42,16 +43,14 @@ type worker struct {
 	spilled bool // it has filled /dev/shm
 }
 
-func (w *worker) exhausted() bool {
-	return w.quota > 0 && w.ran >= w.quota
-}
+func (w *worker) exhausted() bool { return w.quota > 0 && w.ran >= w.quota }
 
 func (w *worker) run(ctx context.Context) error {
 	for restarts := 0; ; restarts++ {
 		over, err := w.runProcess(ctx, restarts)
 		if again, note := process.Spill(err); again && !w.spilled && ctx.Err() == nil {
 			if note != "" {
-				w.events <- workerNote{note}
+				w.Logf("%s", note)
 			}
 			w.spilled = true
 			w.ran -= min(w.ran, 1) // the last run is made again
@@ -127,7 +126,7 @@ func (w *worker) wire(restarts int) wire.Config {
 	c := wire.Config{
 		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.QueueName(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
-		Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
+		Length: w.Length, AtOnce: w.AtOnce, Steer: w.Steer, Without: w.Without,
 		Timeout: w.Timeout,
 	}
 	c.Which.AllApart = c.Which.AllApart || w.triage.Apart
@@ -149,13 +148,12 @@ func (w *worker) wire(restarts int) wire.Config {
 	return c
 }
 
-// receive turns a message of the process into events, and notes in end what it says about the end of the process.
+// receive passes a message of the process on, and notes in end what it says about the end of the process.
 func (w *worker) receive(m wire.Message, end *farewell) {
 	if m.Spent != nil {
 		w.now = *m.Spent
 		m.Spent.Events += w.spent.Events
 		m.Spent.CPU += w.spent.CPU
-		w.events <- costReported{m}
 	}
 	switch {
 	case m.InCorpus:
@@ -164,33 +162,12 @@ func (w *worker) receive(m wire.Message, end *farewell) {
 		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
 		end.done = end.done || !w.goesOn()
-		w.events <- runFailed{*m.Failure, w.number(m.Run)}
 	case m.Stats != nil:
 		end.done = end.done || m.Stats.Done
 		end.held = m.Stats.Held
 		end.leftFiles = m.Stats.LeftFiles
-		w.events <- statsReported{worker: w.index, stats: *m.Stats}
-	case m.Find != nil:
-		w.events <- inputKept{w.index, m.Find}
-	case m.Covered != nil:
-		w.events <- inputCovered{w.index, m.Covered}
-	case m.Gain != nil:
-		w.events <- coverageGained{w.index, m.Gain}
-	case m.Crosses != nil:
-		w.events <- crossesChanged{*m.Crosses}
-	case m.Reach != nil:
-		w.events <- mutantsReached{m.Reach}
-	case m.Aside != nil:
-		w.events <- runsSetAside{*m.Aside}
 	}
-}
-
-// number returns the number of the nth run of the current process. An older runtime reports n as 0.
-func (w *worker) number(n uint64) repro.RunNumber {
-	if n == 0 {
-		return repro.RunNumber{}
-	}
-	return w.runNumber(w.index, w.ran+n)
+	w.events <- messageReceived{Message: m, worker: w.index, ran: w.ran}
 }
 
 // suspect reports the last input of a process that died. The process may also have died
@@ -202,9 +179,8 @@ func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bo
 		return true, err
 	}
 	stop := make(chan bool, 1)
-	spent := w.spent
-	w.events <- costReported{wire.Message{Failure: &o, Spent: &spent}}
-	w.events <- processDied{o, w.runNumber(w.index, w.ran), causes, stop}
+	died := triage.Suspect{Outcome: o, FoundIn: w.runNumber(w.index, w.ran), Died: true, Causes: causes, Stop: stop}
+	w.events <- processDied{died, w.spent}
 	if !w.KeepGoing && <-stop {
 		return true, nil
 	}

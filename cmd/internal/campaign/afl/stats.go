@@ -13,9 +13,7 @@ import (
 type Stats struct {
 	Version   string
 	Execs     uint64 // of all sessions
-	PerSec    float64
 	Cycles    uint64 // of its queue
-	Corpus    int
 	Imported  int
 	Crashes   int
 	Hangs     int
@@ -58,9 +56,7 @@ func parseStats(text string) (s Stats, err error) {
 	s = Stats{
 		Version:   strings.TrimPrefix(values["afl_version"], "++"),
 		Execs:     uint64(number("execs_done")),
-		PerSec:    number("execs_per_sec"),
 		Cycles:    uint64(number("cycles_done")),
-		Corpus:    int(number("corpus_count")),
 		Imported:  int(number("corpus_imported")),
 		Crashes:   int(number("saved_crashes")),
 		Hangs:     int(number("saved_hangs")),

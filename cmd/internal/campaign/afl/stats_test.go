@@ -44,9 +44,9 @@ func TestStats(t *testing.T) {
 		text string
 		want Stats
 	}{
-		{stats404, Stats{Version: "4.04c", Execs: 712345, PerSec: 11872.41, Cycles: 3, Corpus: 41, Imported: 2, Crashes: 1, Hangs: 2, Edges: 159, Stability: 0.9937}},
+		{stats404, Stats{Version: "4.04c", Execs: 712345, Cycles: 3, Imported: 2, Crashes: 1, Hangs: 2, Edges: 159, Stability: 0.9937}},
 		// At the beginning of a session nothing has been measured.
-		{strings.NewReplacer("99.37", "0.00", "159", "0").Replace(stats404), Stats{Version: "4.04c", Execs: 712345, PerSec: 11872.41, Cycles: 3, Corpus: 41, Imported: 2, Crashes: 1, Hangs: 2}},
+		{strings.NewReplacer("99.37", "0.00", "159", "0").Replace(stats404), Stats{Version: "4.04c", Execs: 712345, Cycles: 3, Imported: 2, Crashes: 1, Hangs: 2}},
 	} {
 		if got, err := parseStats(c.text); err != nil || got != c.want {
 			t.Errorf("%+v, %v; want %+v", got, err, c.want)

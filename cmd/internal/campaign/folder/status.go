@@ -42,7 +42,6 @@ type Status struct {
 type Sum struct {
 	Elapsed time.Duration
 	Runs    uint64
-	Events  uint64
 }
 
 // State returns the state of the campaign in a word or two.
@@ -180,7 +179,6 @@ func (s *Status) over() {
 	if s.Progress != nil {
 		s.Before.Elapsed += s.Progress.Elapsed
 		s.Before.Runs += s.Progress.Runs
-		s.Before.Events += s.Progress.Events
 		s.Progress = nil
 	}
 }

@@ -73,7 +73,7 @@ func (t Target) launch(config wire.Config, counters Counters) (_ *process, err e
 	p.output.secrets = t.secrets
 	config.Target, config.MemLimit, config.Mutant = t.Name, t.MemLimit, t.Mutant
 	config.SnapshotMemory = t.SnapshotMemory
-	config.NoSnapshots = config.NoSnapshots || t.SnapshotMemory < 0
+	config.NoSnapshots = t.SnapshotMemory < 0
 	config.Cover = counters.Size
 	config.Masks = t.convertedMasks()
 	if config.Mode != wire.Describe {

@@ -1,7 +1,6 @@
 package progress
 
 import (
-	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -54,8 +53,8 @@ func (p Progress) String() string {
 	if p.Costly > 0 {
 		fmt.Fprintf(&b, ", costly: %d", p.Costly)
 	}
-	if p.Minimising > 0 || p.Shrinking != "" {
-		fmt.Fprintf(&b, ", shrinking: %s", cmp.Or(p.Shrinking, fmt.Sprint(p.Minimising, " left")))
+	if p.Shrinking != "" {
+		fmt.Fprintf(&b, ", shrinking: %s", p.Shrinking)
 	}
 	return b.String()
 }

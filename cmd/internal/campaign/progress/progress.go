@@ -41,7 +41,7 @@ type Progress struct {
 	Skipped     []Skipped      `json:",omitempty"` // annotations whose expression panicked
 	Forgotten   []string       `json:",omitempty"` // covergroups with more instances than the runtime remembers
 	Channels    []wire.Channel `json:",omitempty"`
-	Finds       []Find         `json:",omitempty"` // the last few, oldest first
+	KeptFor     []string       `json:",omitempty"` // a few of the annotations for which the last input was kept
 	Restarts    int            // of processes that died
 	Renewed     int            `json:",omitempty"` // processes that were replaced because they held too much memory
 	Failures    int
@@ -53,8 +53,7 @@ type Progress struct {
 	LeftOut     string          `json:",omitempty"`        // why the first stored scenario that was not run was not
 	Unsimulated string          `json:",omitempty"`        // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
 	Confirming  string          `json:",omitempty"`        // the failing run that is being confirmed, such as "run 2"
-	Minimising  int             `json:",omitempty"`        // events or bytes that are left of a failure that is being minimised
-	Shrinking   string          `json:",omitempty"`        // how far that has got, in words
+	Shrinking   string          `json:",omitempty"`        // how far the shrinking of a failure has got, in words
 	Ascribed    []Ascription    `json:",omitempty"`        // failing runs of a cluster that have the cause of a failure or known scenario
 	Unexamined  uint64          `json:",omitempty"`        // those whose cause has not been found
 	Aside       []Aside         `json:",omitempty"`        // failing runs that are no failures, nor ascribed to one
@@ -63,7 +62,6 @@ type Progress struct {
 	Workloads   *wire.Workloads `json:",omitempty"`        // its operations, and its runs that were not decided
 	Account     *wire.Account   `json:",omitempty"`        // what it has tested, and where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find
-	LastFail    time.Duration   // elapsed at the last failure, or 0
 
 	// Crosses has the totals of each automatic cross, with what earlier campaigns in the directory have hit.
 	// Bins and Wanted do not count their bins.
@@ -99,9 +97,6 @@ type Instances struct {
 	Hangs     int
 }
 
-// briefFinds is the number of finds in a line of stats.jsonl.
-const briefFinds = 3
-
 // Brief returns the part of p for stats.jsonl, with or without the long lists of methods and states.
 func (p Progress) Brief(lists bool) *Progress {
 	p.Mutators = nil
@@ -113,17 +108,7 @@ func (p Progress) Brief(lists bool) *Progress {
 		totals := *p.Steering
 		totals.Topics, totals.Operations, totals.Settings, p.Steering = nil, nil, nil, &totals
 	}
-	p.Finds = p.Finds[max(0, len(p.Finds)-briefFinds):]
 	return &p
-}
-
-// A Find is an input that was kept.
-type Find struct {
-	When   time.Duration // elapsed
-	Worker int
-	File   string
-	Why    string   // channels
-	For    []string `json:",omitempty"` // a few of the annotations for which it was kept
 }
 
 // A Group says how many bins of a covergroup are covered. The group without a name has

@@ -61,7 +61,6 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 	if err := s.readKnown(); err != nil {
 		return err
 	}
-	c.NoSnapshots = !s.Snapshots
 	c.AsBytes = s.Given["-x feedback"]
 	c.AtOnce = c.AtOnce || s.Given["-goal"] || c.AsBytes
 	if s.Feedback == "none" && !s.Given["-x steer"] { // no channel guides a cluster, so its mode has to say that
