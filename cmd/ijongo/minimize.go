@@ -59,8 +59,8 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	if err != nil {
 		return err
 	}
-	before, unit := folder.Size(in.Flat.Data, in.Description)
-	after, _ := folder.Size(smaller.Data, in.Description)
+	before, unit := folder.Size(in.Flat, in.Description)
+	after, _ := folder.Size(smaller.Input, in.Description)
 	record := minimizedRecord{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {

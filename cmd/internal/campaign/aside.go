@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
@@ -69,7 +70,7 @@ func (s *search) keep(a wire.Aside) string {
 	if e.Played != nil && e.Played.Scenario != "" {
 		input = []byte(e.Played.Scenario)
 	}
-	f := s.triage.NewFailure(e.Outcome, input)
+	f := s.triage.NewFailure(e.Outcome, engine.Parse(input, s.desc))
 	isKnownByPattern := a.Class == wire.Known && a.Why == ""
 	followsKnown := a.Class == wire.Unexamined && len(e.Before) > 0
 	if isKnownByPattern || followsKnown {
@@ -109,7 +110,7 @@ func (s *search) keepDearest() error {
 			return "", err
 		}
 		file := filepath.Join(dir, strconv.Itoa(rank)+judge.ScenarioExt)
-		return folder.Relative(s.Folder.Dir, file), wholefile.Write(file, s.triage.NewFailure(*o, []byte(o.Played.Scenario)).Input, 0o644)
+		return folder.Relative(s.Folder.Dir, file), wholefile.Write(file, s.triage.NewFailure(*o, engine.Parse([]byte(o.Played.Scenario), s.desc)).Input, 0o644)
 	})
 }
 

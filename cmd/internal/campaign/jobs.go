@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -79,7 +80,8 @@ func (s *search) addRepeat(j triage.Suspect) {
 		s.setAside(j.Left("while too many others waited to be examined"))
 		return
 	}
-	j.Size, _ = folder.Size(j.Input, s.triage.Description)
+	j.Parsed = engine.Parse(j.Input, s.desc)
+	j.Size, _ = folder.Size(j.Parsed, s.desc)
 	s.jobs.add(j)
 }
 

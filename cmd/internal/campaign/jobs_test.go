@@ -14,7 +14,7 @@ import (
 )
 
 func searchWith(c Config) *search {
-	return &search{Config: c, refiner: new(refine.Refiner), triage: &triage.Triage{Description: new(wire.Description)}, jobs: jobs{repeats: map[string]int{}, symptoms: map[string]bool{}}, seen: map[string]bool{"old": true}}
+	return &search{Config: c, refiner: new(refine.Refiner), desc: new(wire.Description), triage: new(triage.Triage), jobs: jobs{repeats: map[string]int{}, symptoms: map[string]bool{}}, seen: map[string]bool{"old": true}}
 }
 
 // The pool is bounded, and every run that is not examined is counted.

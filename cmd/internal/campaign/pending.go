@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -179,6 +180,7 @@ func (s *search) addPending() error {
 	}
 	c, err := s.pending.next()
 	if c != nil {
+		c.Parsed = engine.Parse(c.Input, s.desc)
 		s.queue = append(s.queue, *c)
 	}
 	return err

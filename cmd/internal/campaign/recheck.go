@@ -52,7 +52,7 @@ func (s *search) needsRecheck(f *folder.Failure, mayPass bool) bool {
 		return false
 	}
 	// A failure that is now known, or not sought, would pass without being fixed.
-	if !s.triage.Counts(f)(f.Text) || s.Known.HasScenario(f.Parsed()) {
+	if !s.triage.Counts(f)(f.Text) || s.Known.HasScenario(f.Parsed) {
 		return false
 	}
 	if mayPass {
@@ -133,7 +133,7 @@ func (s *search) reportEarlier(f *folder.Failure, run wire.Outcome) error {
 
 // reportScenario reports the failing run of the scenario in a file, which stays as it is.
 func (s *search) reportScenario(ctx context.Context, name, file string, o wire.Outcome) error {
-	f, err := s.triage.Establish(ctx, s.triage.Runner, o)
+	f, err := s.triage.Establish(ctx, s.triage.Runner, triage.Suspect{Outcome: o, Parsed: engine.Parse(o.Input, s.desc)})
 	if f == nil {
 		s.setAside(triage.AsideOf(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
 		return err

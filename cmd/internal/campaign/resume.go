@@ -73,7 +73,7 @@ func (s *search) resumeAfterOutage(ctx context.Context, f *folder.Failure) error
 	switch {
 	case tolerated == 0: // the harness has not set a limit
 		s.examineOrSetAside(triage.AsideOf(wire.AfterOutage, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
-	case outageLength(f.Parsed()) <= tolerated:
+	case outageLength(f.Parsed) <= tolerated:
 		s.addSuspect(triage.Suspect{Outcome: o}, compareByCause)
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -48,6 +49,7 @@ func (s *search) addSuspect(c triage.Suspect, how comparison) {
 		return
 	}
 	s.seen[c.Key] = true
+	c.Parsed = engine.Parse(c.Input, s.desc)
 	s.saveUnconfirmed(c)
 	s.queue = append(s.queue, c)
 }
@@ -83,7 +85,7 @@ func (s *search) clear(c triage.Suspect) {
 
 // index returns the index in found of the failure with this key, or -1.
 func (s *search) index(key string) int {
-	return slices.IndexFunc(s.found, func(f *folder.Failure) bool { return f.Key == key || f.Former != "" && f.Former == key })
+	return slices.IndexFunc(s.found, func(f *folder.Failure) bool { return f.HasKey(key) })
 }
 
 // dropSuspects drops the waiting suspects after an interrupt. A suspect that ended its
@@ -157,7 +159,7 @@ func (s *search) saveUnconfirmed(c triage.Suspect) {
 	if c.Fault == wire.Hang || c.Fault == wire.Memory || death.IsKilled(c.Outcome) || s.unconfirmed[c.Key] != nil || s.index(c.Key) >= 0 {
 		return
 	}
-	f := s.triage.NewFailure(c.Outcome, c.Input)
+	f := s.triage.NewFailure(c.Outcome, c.Parsed)
 	f.FoundIn = c.FoundIn
 	f.Name, f.Unconfirmed = folder.NameOf(s.Folder.Name+"\x00"+f.Key, "unconfirmed "+f.Key), true
 	if err := f.Save(s.Folder.FailuresDir(), s.desc); err != nil {

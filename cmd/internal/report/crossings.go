@@ -31,7 +31,7 @@ func crossingLines(ran []rewrite.Cause) []string {
 // isDoubtful reports whether a failure of nodes may well come from the process that they share: it needs no step,
 // or does not repeat.
 func isDoubtful(f *folder.Failure) bool {
-	s := f.Parsed()
+	s := f.Parsed
 	return s != nil && !hasServers(f) && (len(s.Steps) == 0 || f.Flaky())
 }
 

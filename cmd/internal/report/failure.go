@@ -37,7 +37,7 @@ const (
 // Failure returns the report of a failure as text.
 func (o *Search) Failure(f *folder.Failure) string {
 	return doc.Text(func(d *doc.Document) {
-		switch s := f.Parsed(); {
+		switch s := f.Parsed; {
 		case s == nil:
 			o.bytesFailure(d, f)
 		case !hasServers(f):
@@ -49,7 +49,7 @@ func (o *Search) Failure(f *folder.Failure) string {
 }
 
 // hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
-func hasServers(f *folder.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
+func hasServers(f *folder.Failure) bool { return engine.OfScenario(f.Parsed).Servers }
 
 // clusterFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
 func (o *Search) clusterFailure(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
@@ -85,7 +85,7 @@ func Finding(f *folder.Failure, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
 		if hasServers(f) {
 			d.Line("%s", headline(f))
-			(&Search{Sources: sources}).evidence(d, f, f.Parsed())
+			(&Search{Sources: sources}).evidence(d, f, f.Parsed)
 		} else {
 			d.Line("%s", doc.Words(f.Key))
 			d.Sources = sources
@@ -329,7 +329,7 @@ func isKnown(r wire.Record) bool { return r.Kind == wire.Said && r.Name == "" }
 // optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
 // named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.
 func optionalFaults(f *folder.Failure) (kinds []string) {
-	s := f.Parsed()
+	s := f.Parsed
 	if !f.DefaultFaults || f.Unfinished || s == nil {
 		return nil
 	}

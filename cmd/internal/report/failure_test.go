@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -16,7 +17,11 @@ import (
 func TestRestsOnOneSeed(t *testing.T) {
 	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
 		o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
-		text := o.Failure(&folder.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
+		in, err := repro.ParseReport("ijongo scenario 1\nat 1s: kill a for 1s\n" + rate)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := o.Failure(&folder.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: string(in.Data), Parsed: in.Scenario})
 		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(text); got != want {
 			t.Errorf("with %q the report is\n%s", rate, text)
 		}

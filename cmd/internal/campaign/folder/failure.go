@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -45,7 +44,7 @@ type Failure struct {
 	Size   int // events of the input, or bytes if it has no events
 	Found  int // the same before it was minimized
 	Events bool
-	Near   Neighborhood
+	Near   lab.Rate // of the inputs like this one, how many fail in the same way
 
 	FoundIn repro.RunNumber `json:",omitzero"` // of the latest search that has found it
 
@@ -94,7 +93,9 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	ParsedScenario *scenario.Scenario `json:"-"` // the text Scenario; see Parsed
+	// Parsed is the text Scenario, or nil if there is none that can be read. All its users share it, so change only a clone.
+	Parsed    *scenario.Scenario `json:"-"`
+	malformed error              // why it cannot be read
 
 	Former    string `json:"-"` // the key that earlier releases have given it; see [wire.Outcome.Former]
 	Shrunk    bool   `json:"-"` // by an earlier campaign, to the end, so this one does not shrink it again
@@ -129,9 +130,7 @@ func (f *Failure) Record() judge.Record {
 	} else if f.Inapplicable {
 		s.Result = rules.Inapplicable
 	}
-	r := judge.Record{Input: f.ParsedInput(), Key: f.Key, Standing: s}
-	r.Parsed, r.Malformed = f.parseScenario()
-	return r
+	return judge.Record{Input: f.ParsedInput(), Key: f.Key, Standing: s, Parsed: f.Parsed, Malformed: f.malformed}
 }
 
 // Flaky reports whether some run of the input did not fail.
@@ -153,13 +152,21 @@ func (f *Failure) Unit() string {
 }
 
 // SetInput replaces the input, and all that is derived from it alone.
-func (f *Failure) SetInput(input []byte, d *wire.Description) {
-	in := engine.Parse(input, d)
-	f.Input = input
+func (f *Failure) SetInput(in repro.Input, d *wire.Description) {
+	f.Input = in.Data
 	f.Size = repro.Harness{Description: d}.Size(in)
 	f.Events = d.Record > 0
 	f.Steps = in.Scenario != nil
-	f.setScenario(in.Scenario)
+	f.Parsed, f.Scenario, f.Chain = in.Scenario, "", nil
+	if !f.Steps {
+		return
+	}
+	f.Scenario = string(in.Scenario.Format())
+	for _, step := range in.Scenario.Steps {
+		if step.When != nil && !step.When.Window() {
+			f.Chain = append(f.Chain, step.When.String())
+		}
+	}
 }
 
 // ParsedInput returns the input with its scenario, if it is the text of one.
@@ -167,46 +174,25 @@ func (f *Failure) ParsedInput() repro.Input {
 	if !f.Steps {
 		return repro.Input{Data: f.Input}
 	}
-	return repro.Input{Data: f.Input, Scenario: f.Parsed()}
+	return repro.Input{Data: f.Input, Scenario: f.Parsed}
 }
 
 // Length returns the size and its unit: 8 events, or 1 byte.
 func (f *Failure) Length() string { return plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s")) }
 
 // Size returns the size of an input and its unit.
-func Size(input []byte, d *wire.Description) (n int, unit string) {
+func Size(input repro.Input, d *wire.Description) (n int, unit string) {
 	var f Failure
 	f.SetInput(input, d)
 	return f.Size, f.Unit()
 }
 
-// Parsed returns the scenario of the failure, or nil if it has none that can be read. All callers share the result,
-// so change only a clone.
-func (f *Failure) Parsed() *scenario.Scenario {
-	s, _ := f.parseScenario() // the judge reports a malformed one
-	return s
-}
-
 // EditScenario replaces the input by a changed copy of the scenario, if there is one.
 func (f *Failure) EditScenario(d *wire.Description, change func(*scenario.Scenario)) {
-	if s := f.Parsed(); s != nil {
-		s = s.Clone()
+	if f.Parsed != nil {
+		s := f.Parsed.Clone()
 		change(s)
-		f.SetInput(s.Format(), d)
-	}
-}
-
-// setScenario sets the scenario of the failure, which may be nil, and its chain.
-func (f *Failure) setScenario(s *scenario.Scenario) {
-	f.ParsedScenario = s
-	if f.Scenario, f.Chain = "", nil; s == nil {
-		return
-	}
-	f.Scenario = string(s.Format())
-	for _, step := range s.Steps {
-		if step.When != nil && !step.When.Window() {
-			f.Chain = append(f.Chain, step.When.String())
-		}
+		f.SetInput(repro.InputOf(s), d)
 	}
 }
 
@@ -231,9 +217,6 @@ type Symptom struct {
 	Key  string
 	Name string // of the failure that records it
 }
-
-// A Neighborhood is how many of the inputs like a failing one fail in the same way.
-type Neighborhood struct{ Hits, Runs int }
 
 // Outcome returns how the run of a failure has failed.
 func (f *Failure) Outcome() wire.Outcome {

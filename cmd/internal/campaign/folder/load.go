@@ -13,9 +13,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -63,8 +65,17 @@ func (f *Failure) Decode(files map[string][]byte) error {
 	if !ok || len(input) > wire.MaxInput {
 		return errors.New("its input is missing or too long")
 	}
-	f.Input, f.Scenario = input, string(files[scenarioFile])
+	f.Input = input
+	f.readScenario(files[scenarioFile])
 	return (&failureRecord{Failure: f}).decode(RecordFile, files[RecordFile], "")
+}
+
+// readScenario sets the scenario to the content of its file, which is nil if the failure has none. The judge reports a
+// malformed one.
+func (f *Failure) readScenario(text []byte) {
+	if f.Scenario = string(text); f.Scenario != "" {
+		f.Parsed, f.malformed = scenario.Parse(textfile.Decode(text))
+	}
 }
 
 // LoadFailures reads the failures in a campaign directory, sorted by name. It skips
@@ -146,8 +157,7 @@ func (r *failureRecord) load(text []byte) error {
 	}
 	r.Input, r.Original = files[inputFile], files[originalFile]
 	r.Text = strings.TrimSuffix(string(files[textFile]), "\n")
-	r.Scenario = string(files[scenarioFile])
-	r.ParsedScenario = r.Parsed()
+	r.readScenario(files[scenarioFile])
 	if text := files[recordsFile]; text != nil && r.damaged(recordsFile) == nil {
 		var stored storedRecords
 		if json.Unmarshal(migrate.Records(text), &stored) != nil || stored.Format != recordsFormat {

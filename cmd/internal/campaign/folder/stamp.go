@@ -71,13 +71,6 @@ func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	i.UseBuildFlags(&BuildFlags{b.Annotations, b.Instrument, b.Skip, b.Tags, b.With, b.Race}, pkgDir)
 }
 
-func (f *Failure) parseScenario() (*scenario.Scenario, error) {
-	if f.ParsedScenario != nil || f.Scenario == "" {
-		return f.ParsedScenario, nil
-	}
-	return scenario.Parse([]byte(f.Scenario))
-}
-
 // stampChange records in a scenario what a later build needs to know about -changed in order to replay it.
 //
 // Usually that is nothing, because a build finds the place of a trigger by its name. The revision is left out where

@@ -10,7 +10,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -103,8 +102,8 @@ func (r *Refiner) examine(ctx, limited context.Context, j triage.Suspect) error 
 // findBug returns the bug whose cause the run of a job has, or nil if it has become a failure. If the run is not
 // settled, the job may have a shorter one in its place.
 func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *bug, settled bool, err error) {
-	o := j.Outcome
-	ways, of := r.waysTo(o.Key)
+	run := *j
+	ways, of := r.waysTo(run.Key)
 	a := cause.Ascription{}
 	if len(ways) > 0 {
 		ascribing := limited
@@ -113,22 +112,23 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 		}
 		spare, stop := r.share.spare(limited, r.runner)
 		defer stop()
-		switch a, err = cause.Ascribe(ascribing, spare, r.harness(), ways, engine.Parse(o.Input, r.Description), o.Key); {
+		switch a, err = cause.Ascribe(ascribing, spare, r.harness(), ways, run.Parsed, run.Key); {
 		case a.Cause != nil:
 			return of[a.Cause], true, nil
 		case a.Rest == nil:
 			return nil, false, err
 		}
-		o.Input = a.Rest.Format()
+		run.Parsed = repro.InputOf(a.Rest)
+		run.Input = run.Parsed.Data
 	}
-	if r.backoffs[o.Key] == nil {
-		r.backoffs[o.Key] = new(backoff)
+	if r.backoffs[run.Key] == nil {
+		r.backoffs[run.Key] = new(backoff)
 	}
 	onlyMessagesDiffer := r.Unminimized || len(ways) == 0
-	if j.Outage != "" || r.isReported(o) && (onlyMessagesDiffer || !r.backoffs[o.Key].due()) {
+	if j.Outage != "" || r.isReported(run.Outcome) && (onlyMessagesDiffer || !r.backoffs[run.Key].due()) {
 		return nil, false, err
 	}
-	f, err := r.Establish(limited, r.runner, o)
+	f, err := r.Establish(limited, r.runner, run)
 	if f == nil {
 		return nil, false, err
 	}

@@ -22,7 +22,7 @@ func (r *Refiner) studies(f *folder.Failure) bool {
 // study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared
 // with other runs until limited ends. It returns nil if that does first.
 func (r *Refiner) study(bounded, limited context.Context, f refinement) (*cause.Cause, error) {
-	s := f.Parsed()
+	s := f.Parsed
 	if s == nil {
 		return nil, nil
 	}
@@ -93,7 +93,7 @@ func traitText(t trait.Sighting) string {
 
 // diagnose makes the experiments on the scenario of a failure.
 func (r *Refiner) diagnose(ctx context.Context, f refinement) (err error) {
-	s := f.Parsed()
+	s := f.Parsed
 	if s == nil || !engine.OfScenario(s).Servers { // the report of nodes has their diagram, and leaves the experiments to ijongo explain
 		return nil
 	}

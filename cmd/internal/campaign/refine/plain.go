@@ -80,7 +80,7 @@ func (r *Refiner) mayDependOnClock(ctx context.Context, f *folder.Failure) (bool
 	if !r.Description.Draws || f.Fault == wire.Hang { // each run of a hang would cost the timeout
 		return false, nil
 	}
-	if s := f.Parsed(); s != nil && !engine.OfScenario(s).Servers {
+	if s := f.Parsed; s != nil && !engine.OfScenario(s).Servers {
 		return r.nodesUseClock(ctx, s)
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)

@@ -12,7 +12,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -147,7 +146,7 @@ func (r *Refiner) shrink(ctx context.Context, f refinement) error {
 		return nil
 	}
 	set := func(f *folder.Failure, s shrink.Result) {
-		f.SetInput(s.Data, r.Description)
+		f.SetInput(s.Input, r.Description)
 		f.Reword(s.Text)
 	}
 	var unsaved, unchecked error
@@ -188,7 +187,7 @@ func (r *Refiner) dropUntaken(ctx context.Context, f refinement) error {
 	}
 	if o, err = r.runner.Run(ctx, s.Format(), false); err == nil && o.FailsWith(f.Key) {
 		r.Folder.Info.Stamp(s, r.Target.Dir, o)
-		f.SetInput(s.Format(), r.Description)
+		f.SetInput(repro.InputOf(s), r.Description)
 	}
 	return err
 }
@@ -266,14 +265,14 @@ func (r *Refiner) measure(ctx context.Context, f refinement) error {
 	if !f.Shrinks() || f.Steps {
 		return nil
 	}
-	rate, err := r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault, r.Kind.Others)
-	f.Near = folder.Neighborhood(rate)
+	var err error
+	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault, r.Kind.Others)
 	return err
 }
 
 // rateUnfinished gives a scenario the rate that shrinking had no time to measure.
 func (r *Refiner) rateUnfinished(ctx context.Context, f refinement) error {
-	s := f.Parsed()
+	s := f.Parsed
 	if s == nil || s.Seeds > 0 || !f.Unfinished {
 		return nil
 	}
@@ -289,13 +288,14 @@ func (r *Refiner) rateUnfinished(ctx context.Context, f refinement) error {
 // Minimize looks for a smaller input that fails as f does ([folder.Failure.Same]).
 // It sets the text of f to that of the result. If the failure is
 // flaky, the result fails about as often as the input.
-// The result of a cluster is the text of a scenario. It reports each smaller size to shrunk.
+// The input is bytes, and the result of a cluster is the text of a scenario.
+// It reports each smaller size to shrunk.
 // When ctx ends, Minimize returns its error and the smallest input so far.
 func Minimize(ctx context.Context, r *process.Runner, f *folder.Failure, d *wire.Description, shrunk func(size int)) ([]byte, error) {
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := r.Failure(engine.Parse(f.Input, d), d).Shrink(ctx, lab.New(ctx, r, f.Same()), shrink.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
+	smaller, err := r.Failure(f.ParsedInput(), d).Shrink(ctx, lab.New(ctx, r, f.Same()), shrink.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
 	f.Reword(smaller.Text)
 	return smaller.Data, err
 }

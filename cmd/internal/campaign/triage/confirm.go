@@ -59,7 +59,7 @@ func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
 		s.Aside = new(AsideOf(wire.Dismissed, "but not when its input ran alone", s.Outcome))
 		return err
 	}
-	f := t.NewFailure(c.Outcome, s.Input)
+	f := t.NewFailure(c.Outcome, s.Parsed)
 	f.FoundIn = s.FoundIn
 	f.Hits, f.Runs = c.Hits, c.Runs
 	if f.Hits == 0 {
@@ -99,7 +99,7 @@ func (t *Triage) repeat(ctx context.Context, r *process.Runner, s Suspect) (conf
 	c, cpu, task := confirmation{Outcome: s.Outcome}, t.Target.Meter, meter.TaskOf(ctx)
 	r.UpdateMeter()
 	before := cpu.SpentOn(task)
-	input, err := engine.Lasting(ctx, r.Harness(t.Description), engine.Parse(s.Input, t.Description)) // what is saved has to fail
+	input, err := engine.Lasting(ctx, r.Harness(t.Description), s.Parsed) // what is saved has to fail
 	if err != nil {
 		return c, err
 	}
@@ -174,12 +174,12 @@ func (t *Triage) harmless(s Suspect, c confirmation) (string, error) {
 }
 
 // Establish returns the failure of a run, or nil if that does not fail in the same way again.
-func (t *Triage) Establish(ctx context.Context, r *process.Runner, o wire.Outcome) (*folder.Failure, error) {
-	c, err := t.repeat(ctx, r, Suspect{Outcome: o})
-	if err != nil || c.Hits == 0 || !c.FailsWith(o.Key) || !t.Selects(&c.Outcome) {
+func (t *Triage) Establish(ctx context.Context, r *process.Runner, s Suspect) (*folder.Failure, error) {
+	c, err := t.repeat(ctx, r, s)
+	if err != nil || c.Hits == 0 || !c.FailsWith(s.Key) || !t.Selects(&c.Outcome) {
 		return nil, err
 	}
-	f := t.NewFailure(c.Outcome, o.Input)
+	f := t.NewFailure(c.Outcome, s.Parsed)
 	f.Hits, f.Runs = c.Hits, c.Runs
 	return f, t.useScenario(ctx, r, f, c.Outcome)
 }

@@ -49,7 +49,7 @@ func (t *Triage) Namesakes(f *folder.Failure) ([]*folder.Failure, error) {
 	var all []*folder.Failure
 	for _, old := range slices.Concat(local, t.Stored, t.committed(f)) {
 		named := func(other *folder.Failure) bool { return other.Name == old.Name }
-		if !old.Unconfirmed && (old.Key == f.Key || old.Key == f.Former && f.Former != "") && !slices.ContainsFunc(all, named) {
+		if !old.Unconfirmed && f.HasKey(old.Key) && !slices.ContainsFunc(all, named) {
 			all = append(all, old)
 		}
 	}
@@ -72,7 +72,7 @@ func (t *Triage) committed(f *folder.Failure) (all []*folder.Failure) {
 	for _, s := range files {
 		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == engine.Expectation(s.Scenario, f.Key)) {
 			text := t.committedText(name)
-			all = append(all, &folder.Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text), ParsedScenario: s.Scenario})
+			all = append(all, &folder.Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text), Parsed: s.Scenario})
 		}
 	}
 	return all
@@ -153,7 +153,7 @@ func (t *Triage) WithinSettings(ctx context.Context, r *process.Runner, input []
 	}
 	changed := repro.ChangedSettings(o.Played)
 	return slices.DeleteFunc(earlier, func(old *folder.Failure) bool {
-		s := old.Parsed()
+		s := old.Parsed
 		return s != nil && slices.ContainsFunc(set, func(fixed string) bool {
 			name, value, _ := strings.Cut(fixed, "=")
 			was, named := s.Set.Lookup(name)
@@ -175,7 +175,7 @@ func JobsFor(stored []*folder.Failure, input []byte) (jobs []Suspect) {
 // nor other seeds have a failure that counts and is not known.
 func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Failure, counts func(wire.Outcome) bool) (*folder.Failure, error) {
 	o, err := r.Run(ctx, old.Input, false)
-	if s := old.Parsed(); err == nil && !counts(o) && s != nil {
+	if s := old.Parsed; err == nil && !counts(o) && s != nil {
 		s = s.Clone()
 		s.Expect = old.Key
 		var v *rules.Verdict
@@ -189,7 +189,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 	if known, err := t.Known.Explain(ctx, r, t.Description, o); known || err != nil {
 		return nil, err
 	}
-	f, err := t.Establish(ctx, r, o)
+	f, err := t.Establish(ctx, r, Suspect{Outcome: o, Parsed: engine.Parse(o.Input, t.Description)})
 	if f == nil {
 		return nil, err
 	}
@@ -239,7 +239,7 @@ func (t *Triage) prefer(ctx context.Context, f *folder.Failure) error {
 	if err != nil || !f.Same()(o) {
 		return err
 	}
-	f.SetInput(old.Input, t.Description)
+	f.SetInput(old.ParsedInput(), t.Description)
 	f.Original, f.Found, f.FirstMessage = old.Original, old.Found, old.FirstMessage
 	f.Hits, f.Runs, f.Text, f.Facts = old.Hits, old.Runs, o.Text, o.Facts
 	return nil

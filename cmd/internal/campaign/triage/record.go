@@ -22,20 +22,21 @@ import (
 )
 
 // NewFailure returns the failure of one run. It changes nothing in t.
-func (t *Triage) NewFailure(o wire.Outcome, input []byte) *folder.Failure {
-	if t.Kind.Converts && !scenario.Is(input) && o.Played != nil && o.Played.Scenario != "" {
-		input = []byte(o.Played.Scenario)
+func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
+	if t.Kind.Converts && in.Scenario == nil && o.Played != nil && o.Played.Scenario != "" {
+		in = engine.Parse([]byte(o.Played.Scenario), t.Description)
 	}
 	f := &folder.Failure{
-		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
+		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: in.Data,
 		Setting: t.Folder.Info.Setting, Build: t.Folder.Info.BuildFlags(t.Target.Dir), InCopy: o.Oracle == wire.NodeHangCheck || o.Oracle != "" && annotated(o.Oracle, t.Description),
 		Facts: o.Facts, Former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
-	if s := engine.Parse(input, t.Description).Scenario; s != nil {
+	if in.Scenario != nil {
+		s := in.Scenario.Clone()
 		t.Folder.Info.Stamp(s, t.Target.Dir, o)
-		f.Edit, input = wire.EditOf(input), s.Format()
+		f.Edit, in = wire.EditOf(in.Data), repro.InputOf(s)
 	}
-	f.SetInput(input, t.Description)
+	f.SetInput(in, t.Description)
 	f.Found = f.Size
 	return f
 }
@@ -60,7 +61,7 @@ func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.F
 	}
 	o.Played = cmp.Or(o.Played, read)
 	t.Folder.Info.Stamp(s, t.Target.Dir, o)
-	f.SetInput(s.Format(), t.Description)
+	f.SetInput(repro.InputOf(s), t.Description)
 	f.Found = f.Size
 	if t.Kind.Converts {
 		f.Original = f.Input

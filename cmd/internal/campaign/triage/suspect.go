@@ -14,7 +14,8 @@ import (
 // a failure goes to the refiner alone.
 type Suspect struct {
 	wire.Outcome
-	Order     int // the place of the run among those that the campaign has heard of
+	Parsed    repro.Input // its input, once it has been queued
+	Order     int         // the place of the run among those that the campaign has heard of
 	FoundIn   repro.RunNumber
 	Size      int             // the size of the input, if the run waits for the refiner
 	IsNovel   bool            // no earlier run that has waited there had its message

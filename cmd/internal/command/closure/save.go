@@ -3,15 +3,14 @@ package closure
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
@@ -41,6 +40,7 @@ type candidate struct {
 
 type saver struct {
 	*target.Target
+	desc   *wire.Description
 	runner *process.Runner
 	bins   binList
 
@@ -60,7 +60,7 @@ func Save(ctx context.Context, t *target.Target, r *process.Runner, goal string)
 	if !engine.Of(d).Edits {
 		return nil, fmt.Errorf("%s is no simulated cluster, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
 	}
-	s := &saver{Target: t, runner: r, bins: binsOf(d), missing: map[string]bool{}}
+	s := &saver{Target: t, desc: d, runner: r, bins: binsOf(d), missing: map[string]bool{}}
 	if s.wanted, err = wantedBins(d, goal); err != nil {
 		return nil, err
 	}
@@ -114,10 +114,8 @@ func (s *saver) expect(bin string) bool {
 // savedFiles returns the scenarios that the index in a directory lists, if there is one.
 func (s *saver) savedFiles(dir string) (files []string, err error) {
 	x, err := readIndex(filepath.Join(dir, IndexName))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	} else if err != nil {
-		return nil, err
+	if err != nil {
+		return nil, folder.IgnoreMissing(err)
 	}
 	for _, e := range x.Scenarios {
 		files = append(files, filepath.Join(dir, e.File))
@@ -152,20 +150,21 @@ func (s *saver) firstInputs() (files []string, err error) {
 }
 
 // collect finds the candidates. The first run that has hit a bin may have failed later, but the corpus has a
-// scenario that ends at the bin.
+// scenario that ends at the bin. The bins of a file that is gone stay missing.
 func (s *saver) collect(ctx context.Context, saved []string) error {
 	firsts, err := s.firstInputs()
 	if err != nil {
 		return err
 	}
 	s.Logf("replaying and shortening %s", plural.Of(len(saved)+len(firsts), "run"))
-	for i, path := range slices.Concat(saved, firsts) {
-		n := len(s.candidates)
-		if err := s.consider(ctx, path, func([]byte) bool { return true }); err != nil {
+	for _, path := range saved {
+		if err := folder.IgnoreMissing(s.addSaved(ctx, path)); err != nil {
 			return err
 		}
-		if i < len(saved) && n < len(s.candidates) && fails(s.candidates[n].outcome) { // replacing it would hide a bug
-			return &Failure{Path: path, Key: s.candidates[n].outcome.Key}
+	}
+	for _, path := range firsts {
+		if err := s.consider(ctx, path, func(*scenario.Scenario) bool { return true }); err != nil {
+			return err
 		}
 	}
 	entries, err := corpus.AllFiles(s.Dir)
@@ -177,37 +176,49 @@ func (s *saver) collect(ctx context.Context, saved []string) error {
 	return err
 }
 
-func (s *saver) endsAtMissing(input []byte) bool {
-	parsed, err := scenario.Parse(input)
-	if err != nil || len(parsed.Steps) == 0 {
+// addSaved makes a candidate of a scenario that was saved before.
+func (s *saver) addSaved(ctx context.Context, path string) error {
+	f, err := judge.ReadScenario(path)
+	if err != nil {
+		return err
+	}
+	o, err := s.add(ctx, f.Scenario)
+	if err == nil && fails(o) { // replacing it would hide a bug
+		return &Failure{Path: path, Key: o.Key}
+	}
+	return err
+}
+
+func (s *saver) endsAtMissing(parsed *scenario.Scenario) bool {
+	if parsed == nil || len(parsed.Steps) == 0 {
 		return false
 	}
 	t := parsed.Steps[len(parsed.Steps)-1].When
 	return t != nil && slices.ContainsFunc(slices.Collect(maps.Keys(s.missing)), func(bin string) bool { return strings.HasPrefix(bin, t.Name+" = "+t.Value) })
 }
 
-// consider makes a candidate of the input in a file, if that suits. The bins of a file that is gone stay missing.
-func (s *saver) consider(ctx context.Context, path string, suits func(input []byte) bool) error {
+// consider makes a candidate of the input in a file, if its scenario suits. That is nil for bytes.
+func (s *saver) consider(ctx context.Context, path string, suits func(*scenario.Scenario) bool) error {
 	input, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && !suits(input) {
-		return nil
-	} else if err != nil {
-		return err
+	parsed := engine.Parse(input, s.desc).Scenario
+	if err != nil || !suits(parsed) {
+		return folder.IgnoreMissing(err)
 	}
-	parsed, err := scenario.Parse(input)
-	if !scenario.Is(input) {
-		parsed, _, err = engine.Convert(ctx, s.runner, input)
+	if parsed == nil {
+		if parsed, _, err = engine.Convert(ctx, s.runner, input); err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
 	}
-	if err != nil {
-		return fmt.Errorf("%s:%w", path, err)
-	}
-	c, err := s.play(ctx, parsed)
-	if err != nil {
-		return err
-	}
+	_, err = s.add(ctx, parsed)
+	return err
+}
+
+// add runs a scenario, and makes it a candidate.
+func (s *saver) add(ctx context.Context, run *scenario.Scenario) (wire.Outcome, error) {
+	c, err := s.play(ctx, run)
 	s.candidates = append(s.candidates, c)
 	maps.DeleteFunc(s.missing, func(bin string, _ bool) bool { return c.hit[bin] })
-	return nil
+	return c.outcome, err
 }
 
 func (s *saver) play(ctx context.Context, run *scenario.Scenario) (*candidate, error) {
@@ -304,8 +315,5 @@ func removeUnedited(path string) error {
 	if err == nil && filepath.Base(path) == fileName(text) {
 		err = os.Remove(path)
 	}
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
+	return folder.IgnoreMissing(err)
 }

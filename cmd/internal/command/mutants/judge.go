@@ -82,7 +82,7 @@ func (t *trial) replay(ctx context.Context, runs []reach) error {
 	inputs := slices.Clone(t.plain())
 	for _, r := range runs {
 		if len(r.Input) > 0 {
-			inputs = append(inputs, t.impatient(r.Input))
+			inputs = append(inputs, t.impatient(r.Input).Data)
 		}
 	}
 	return t.tryEach(ctx, inputs, len(t.plain()))
@@ -104,13 +104,13 @@ const triggerTimeout = 5 * time.Second
 
 // impatient returns the input with that timeout, if it is a scenario. A mutant changes the course of a run, so
 // a trigger often does not come, and the default would make such runs the dearest.
-func (t *trial) impatient(input []byte) []byte {
-	s := engine.Parse(input, t.desc).Scenario
-	if s == nil || !s.Watch { // a person may have written it
-		return input
+func (t *trial) impatient(input []byte) repro.Input {
+	in := engine.Parse(input, t.desc)
+	if in.Scenario == nil || !in.Scenario.Watch { // a person may have written it
+		return in
 	}
-	s.Timeout = triggerTimeout
-	return s.Format()
+	in.Scenario.Timeout = triggerTimeout
+	return repro.InputOf(in.Scenario)
 }
 
 // try runs an input with the mutant. If that fails, it finds out whether the mutant is the cause, and whether
@@ -126,7 +126,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	}
 	input = lasting.Data
 	if control, failed, err := t.play(ctx, t.off, input); err != nil || failed {
-		t.noteUnrelated(&control)
+		t.noteUnrelated(&control, lasting)
 		return err
 	}
 	if t.Kind == mutant.DroppedLock && strings.Contains(o.Text, "nlock of unlocked") { // package sync also has Unlock and RUnlock there
@@ -180,13 +180,13 @@ func (t *trial) play(ctx context.Context, r *process.Runner, input []byte) (o wi
 }
 
 // noteUnrelated keeps a failure that has needed no mutant, unless its key is known.
-func (t *trial) noteUnrelated(o *wire.Outcome) {
+func (t *trial) noteUnrelated(o *wire.Outcome, in repro.Input) {
 	if o.Fault == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
 		return
 	}
 	f := Failure{Key: o.Key, Func: t.Func}
-	if scenario.Is(o.Input) {
-		f.Scenario = string(o.Input)
+	if in.Scenario != nil {
+		f.Scenario = string(in.Data)
 	}
 	t.Unrelated = append(t.Unrelated, f)
 }
@@ -235,7 +235,7 @@ func (t *trial) upToMutant(r reach) []byte {
 		return r.Input
 	}
 	// The last trigger does not come either if only the final checks reach the mutant.
-	s := cmp.Or(engine.Parse(t.impatient(r.Input), t.desc).Scenario, &scenario.Scenario{Timeout: triggerTimeout})
+	s := cmp.Or(t.impatient(r.Input).Scenario, &scenario.Scenario{Timeout: triggerTimeout})
 	state := scenario.State{Name: ijon.MutantPlace}
 	if r.Differs {
 		state.Name = ijon.MutantState
