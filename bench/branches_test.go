@@ -58,7 +58,7 @@ func TestLongBranches(t *testing.T) {
 		runner := process.NewRunner(target, clusterTimeout)
 		defer runner.Fresh()
 		for _, b := range branches {
-			replay, err := runner.Branch(t.Context(), b.Input, wire.Shortcut{Cut: b.skipsRecovery})
+			replay, err := runner.Do(t.Context(), wire.Request{Input: b.Input, Shortcut: &wire.Shortcut{Cut: b.skipsRecovery}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -107,7 +107,7 @@ func randomBranches(t *testing.T, target process.Target, layout ijon.Layout, n i
 		prefixEvents := (len(prefix) - layout.Header) / layout.Record
 		input := slices.Concat(prefix, sim.Random(rng, layout, newEvents, nil)[layout.Header:])
 		skipsRecovery := run%recoveryEvery != 1
-		o, err := runner.Branch(t.Context(), input, wire.Shortcut{Shared: prefixEvents + 1, Always: true, Cut: skipsRecovery})
+		o, err := runner.Do(t.Context(), wire.Request{Input: input, Shortcut: &wire.Shortcut{Shared: prefixEvents + 1, Always: true, Cut: skipsRecovery}})
 		switch {
 		case err != nil:
 			t.Fatal(err)

@@ -80,8 +80,8 @@ func TestTally(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if tally.Runs() != 0 || tally.Events() != 0 || tally.Starts() != 0 {
-			t.Errorf("%d, %d, %d", tally.Runs(), tally.Events(), tally.Starts())
+		if tally.Runs() != 0 || tally.Events() != 0 {
+			t.Errorf("%d, %d", tally.Runs(), tally.Events())
 		}
 		f, err := os.OpenFile(path, os.O_RDWR, 0)
 		if err != nil {
@@ -90,8 +90,8 @@ func TestTally(t *testing.T) {
 		if _, err := f.WriteAt([]byte{0: 7, 8: 1, 9: 1, 16: 3, 23: 0}, 0); err != nil {
 			t.Fatal(err)
 		}
-		if tally.Runs() != 7 || tally.Events() != 257 || tally.Starts() != 3 {
-			t.Errorf("%d, %d, %d", tally.Runs(), tally.Events(), tally.Starts())
+		if tally.Runs() != 7 || tally.Events() != 257 {
+			t.Errorf("%d, %d", tally.Runs(), tally.Events())
 		}
 		if err := errors.Join(f.Close(), tally.Close()); err != nil {
 			t.Fatal(err)

@@ -40,7 +40,6 @@ func CreateTally(path string) (*Tally, error) {
 // Starts how many processes there were.
 func (t *Tally) Runs() uint64   { return atomic.LoadUint64(&t.count.Runs) }
 func (t *Tally) Events() uint64 { return atomic.LoadUint64(&t.count.Events) }
-func (t *Tally) Starts() uint64 { return atomic.LoadUint64(&t.count.Children) }
 
 // Close unmaps the file.
 func (t *Tally) Close() error { return posix.Unmap(t.mem) }

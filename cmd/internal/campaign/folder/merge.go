@@ -175,13 +175,7 @@ func copyFiles(to, from, last string) error {
 }
 
 // copyFile copies a file, if it exists.
-func copyFile(to, from string) error {
-	data, err := os.ReadFile(from)
-	if err != nil {
-		return IgnoreMissing(err)
-	}
-	return wholefile.Write(to, data, 0o644)
-}
+func copyFile(to, from string) error { return IgnoreMissing(wholefile.Copy(to, from, 0o644)) }
 
 func IgnoreMissing(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {

@@ -24,16 +24,10 @@ import (
 // A Bug is the scenario of a known bug of a cluster or of nodes. A search goes past the runs that have its
 // cause, and reports other causes of the same check. A Known belongs to one target.
 type Bug struct {
-	Path     string // for messages
-	Scenario *scenario.Scenario
+	*judge.Scenario
 
 	studied bool
 	Cause   *cause.Cause // nil if it no longer fails
-}
-
-// Errorf returns an error at a place in the file.
-func (k *Bug) Errorf(at scenario.Pos, format string, args ...any) error {
-	return (&judge.Scenario{Path: k.Path}).Errorf(at, format, args...)
 }
 
 // Bugs are the known bugs of a target. Until they have been studied, they explain nothing.
@@ -68,7 +62,7 @@ func (bugs Bugs) Study(ctx context.Context, d *wire.Description, c Options) erro
 }
 
 func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Description, k *Bug) error {
-	s, h := k.Scenario.Clone(), r.Harness(d)
+	s, h := k.Clone(), r.Harness(d)
 	recorded := &judge.Scenario{Scenario: s}
 	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(engine.ReplayRule, h.Description))
 	switch {
@@ -105,9 +99,9 @@ func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Descript
 		return err
 	}
 	// A scenario without a line "cause" may have needless steps. In the binary that has recorded it, no bug is new.
-	asRecorded := s.Cause == "" && s.Digest != 0 && s.Digest == repro.Digest(k.Scenario, v.Outcome.Played)
-	if stated := cause.Stated(k.Scenario); !asRecorded && found.NeedsLessThan(stated) {
-		return k.Errorf(k.Scenario.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
+	asRecorded := s.Cause == "" && s.Digest != 0 && s.Digest == repro.Digest(k.Scenario.Scenario, v.Outcome.Played)
+	if stated := cause.Stated(k.Scenario.Scenario); !asRecorded && found.NeedsLessThan(stated) {
+		return k.Errorf(k.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
 			found.String(), stated)
 	}
 	found.Accept()
@@ -147,7 +141,7 @@ func (bugs Bugs) HasScenario(s *scenario.Scenario) bool {
 		return string((&scenario.Scenario{Set: s.Set, Steps: s.Steps}).Format())
 	}
 	return s != nil && slices.ContainsFunc(bugs, func(k *Bug) bool {
-		return k.Cause != nil && k.Scenario.Expect == s.Expect && moves(k.Scenario) == moves(s)
+		return k.Cause != nil && k.Expect == s.Expect && moves(k.Scenario.Scenario) == moves(s)
 	})
 }
 

@@ -14,13 +14,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Branch is Run for a simulated cluster, which may continue from the snapshot of an earlier run.
-func (r *Runner) Branch(ctx context.Context, input []byte, s wire.Shortcut) (wire.Outcome, error) {
-	o, err := r.ask(ctx, wire.Request{Input: input, Shortcut: &s})
-	r.noteNoSnapshots(o)
-	return o, err
-}
-
 // Ask is Each for any requests, such as branches and experiments. The requests go to a few processes in turn, so the
 // nth of each call finds the same snapshots. Runs that the caller does not wait for finish, which keeps the snapshots.
 func (r *Runner) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
@@ -46,7 +39,7 @@ func (r *Runner) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.
 			begun, n = append(begun, ended), n+1
 			go func() {
 				defer fatal.OnPanic()
-				o, err := lane.ask(ctx, request)
+				o, err := lane.Do(ctx, request)
 				ended <- result{o, err}
 			}()
 		}

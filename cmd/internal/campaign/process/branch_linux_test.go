@@ -48,7 +48,10 @@ func scenarioOf(steps ...string) []byte {
 
 func branch(t testing.TB, r *Runner, input []byte, s wire.Shortcut) wire.Outcome {
 	t.Helper()
-	o, err := r.Branch(t.Context(), input, s)
+	var o wire.Outcome
+	var err error
+	for o, err = range r.Ask(t.Context(), slices.Values([]wire.Request{{Input: input, Shortcut: &s}})) {
+	}
 	if err != nil || o.Played == nil || o.Played.Refused != nil {
 		t.Fatalf("%v: %+v\n%s", err, o, input)
 	}

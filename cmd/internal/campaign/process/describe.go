@@ -44,36 +44,17 @@ func (t Target) describeOnce(ctx context.Context, timeout time.Duration, without
 		return nil, err
 	}
 	slow, limit := newStall(timeout, p.cmd.Process.Pid), beginning*timeout
-	tick := time.NewTicker(slow.period())
-	defer tick.Stop()
-	for {
-		select {
-		case m, ok := <-p.messages:
-			switch {
-			case !ok:
-				<-p.ended
-				return nil, undescribed(t, p)
-			case m.Error != "":
-				p.end()
-				return nil, &TargetError{What: m.Error}
-			case m.Description != nil:
-				p.end()
-				return m.Description, nil
-			}
-		case <-tick.C:
-			if !slow.since(0, limit) {
-				continue
-			}
-			p.dump()
-			return nil, &TargetError{
-				fmt.Sprintf("the test binary hangs before %s calls f.Fuzz (no answer in %v)", t.Name, limit),
-				death.Steady(p.output.String()),
-			}
-		case <-ctx.Done():
-			p.kill()
-			return nil, ctx.Err()
-		}
+	m, err := p.answer(ctx, slow.period(), func() bool { return slow.since(0, limit) }, nil)
+	p.end()
+	switch {
+	case err == errExited:
+		return nil, undescribed(t, p)
+	case err == errHung:
+		return nil, &TargetError{fmt.Sprintf("the test binary hangs before %s calls f.Fuzz (no answer in %v)", t.Name, limit), death.Steady(p.output.String())}
+	case m.Error != "":
+		return nil, &TargetError{What: m.Error}
 	}
+	return m.Description, err
 }
 
 // refusal matches what package cluster says of a wrong -set or -x without.
@@ -87,8 +68,6 @@ func undescribed(t Target, p *process) error {
 	printed := p.output.String()
 	before := fmt.Sprintf("before %s called f.Fuzz", t.Name)
 	switch {
-	case p.unreadable != nil:
-		return p.unreadable
 	case p.ownFault() != nil:
 		return p.ownFault()
 	case strings.Contains(printed, "testing: warning: no tests to run"):

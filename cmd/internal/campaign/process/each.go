@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,15 +35,6 @@ func (r *Runner) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) 
 			}
 		}
 		r.together(ctx, next, trace, yield)
-	}
-}
-
-// repeated yields an input n times.
-func repeated(input []byte, n int) iter.Seq[[]byte] {
-	return func(yield func([]byte) bool) {
-		for n > 0 && yield(input) {
-			n--
-		}
 	}
 }
 
@@ -141,4 +133,9 @@ func Repeat(ctx context.Context, r *Runner, input []byte, key string, n int, tra
 		all.Timelines = len(timelines)
 	}
 	return all, nil
+}
+
+// repeated yields an input n times.
+func repeated(input []byte, n int) iter.Seq[[]byte] {
+	return slices.Values(slices.Repeat([][]byte{input}, max(n, 0)))
 }

@@ -2,6 +2,7 @@ package process
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -245,6 +246,41 @@ func (p *process) decode(r io.Reader) error {
 	}
 }
 
+// These errors say why a process has not answered.
+var (
+	errExited = errors.New("the process has exited")
+	errHung   = errors.New("the process hangs")
+)
+
+// answer waits for the message with an outcome, a description or an error, and passes each message to receive, which
+// may be nil. It asks hangs once in each period. After an error the process has exited.
+func (p *process) answer(ctx context.Context, period time.Duration, hangs func() bool, receive func(wire.Message)) (wire.Message, error) {
+	for tick := time.Tick(period); ; {
+		select {
+		case m, ok := <-p.messages:
+			if !ok {
+				<-p.ended
+				return m, cmp.Or(p.unreadable, errExited)
+			}
+			if receive != nil {
+				receive(m)
+			}
+			if m.Outcome != nil || m.Description != nil || m.Error != "" {
+				return m, nil
+			}
+		case <-tick:
+			if hangs() {
+				p.dump()
+				return wire.Message{}, errHung
+			}
+		case <-ctx.Done():
+			p.abandon()
+			p.wait(Grace)
+			return wire.Message{}, ctx.Err()
+		}
+	}
+}
+
 // killGroup kills the process and its children.
 func (p *process) killGroup() {
 	posix.Kill(-p.cmd.Process.Pid, syscall.SIGKILL) // an error means that none is left
@@ -262,12 +298,6 @@ func (p *process) abandon() {
 // end asks the process to exit, and waits. It kills a process that takes longer than grace.
 func (p *process) end() {
 	p.stop()
-	p.wait(Grace)
-}
-
-// kill kills the process, and waits.
-func (p *process) kill() {
-	p.abandon()
 	p.wait(Grace)
 }
 

@@ -11,30 +11,18 @@ import (
 // Run runs input. The outcome has a timeline if trace is set. An error means that there
 // was no run.
 func (r *Runner) Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Trace: trace})
+	return r.Do(ctx, wire.Request{Input: input, Trace: trace})
 }
 
 // Touch runs input. The outcome says what the run touched.
 func (r *Runner) Touch(ctx context.Context, input []byte) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Touch: true})
+	return r.Do(ctx, wire.Request{Input: input, Touch: true})
 }
 
 // Census runs input in a simulated cluster. The outcome has the states that the run visited,
 // and the input as a scenario.
 func (r *Runner) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Census: true})
-}
-
-// Journal runs an input of a simulated cluster. If its failure is about values, the outcome says
-// where all bytes have gone.
-func (r *Runner) Journal(ctx context.Context, input []byte) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Journal: true})
-}
-
-// Spans runs an input of a simulated cluster. The outcome has its faults and operations, and a
-// timeline that is never shortened.
-func (r *Runner) Spans(ctx context.Context, input []byte) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Trace: true, Spans: true})
+	return r.Do(ctx, wire.Request{Input: input, Census: true})
 }
 
 // Debug runs input in a simulated cluster, in a process of its own and without a timeout. When
@@ -48,7 +36,7 @@ func Debug(ctx context.Context, t Target, input []byte, stop wire.Stop, stopped 
 			stopped(*m.Stopped)
 		}
 	}
-	return r.ask(ctx, wire.Request{Input: input, Stop: &stop})
+	return r.Do(ctx, wire.Request{Input: input, Stop: &stop})
 }
 
 func (r *Runner) Harness(d *wire.Description) repro.Harness {

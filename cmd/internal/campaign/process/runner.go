@@ -89,7 +89,8 @@ func (r *Runner) fresh() {
 	}
 }
 
-func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) {
+// Do makes the run that a request describes. An error means that there was no run.
+func (r *Runner) Do(ctx context.Context, q wire.Request) (wire.Outcome, error) {
 	defer r.target.Pace.start(ctx)()
 	o, err := r.once(ctx, q)
 	for again := 1; again < MaxIdleDeaths && r.retries(err); again++ {
@@ -168,63 +169,36 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 	return o, err
 }
 
+// await returns the outcome of the run that has been requested. The process had made before runs.
 func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {
-	slow := newStall(r.Timeout, r.p.cmd.Process.Pid)
-	tick := time.NewTicker(slow.period())
-	defer tick.Stop()
-	for {
-		select {
-		case m, ok := <-r.p.messages:
-			if !ok {
-				return r.death(before)
-			}
-			if m.Error != "" {
-				r.fresh()
-				return wire.Outcome{}, crash.Explain(errors.New("the test binary cannot run the input: " + m.Error))
-			}
-			if r.Receive != nil {
-				r.Receive(m)
-			}
-			if m.Outcome != nil {
-				return death.Settled(*m.Outcome), nil
-			}
-		case <-ctx.Done():
-			r.p.kill()
-			r.fresh()
-			return wire.Outcome{}, ctx.Err()
-		case <-tick.C:
-			execs, limit := r.p.shared.Execs(), r.Timeout
-			if execs == before { // the start of the process is no part of the run
-				limit *= startFactor
-			}
-			if slow.since(execs+r.p.shared.Beats(), limit) {
-				return r.hang()
-			}
-		}
-	}
-}
-
-// death returns the outcome of a run that ended the process.
-func (r *Runner) death(before uint64) (wire.Outcome, error) {
 	p := r.p
-	<-p.ended
-	begun := p.shared.Execs() != before
+	slow := newStall(r.Timeout, p.cmd.Process.Pid)
+	hangs := func() bool {
+		limit := r.Timeout
+		if p.shared.Execs() == before { // the start of the process is no part of the run
+			limit *= startFactor
+		}
+		return slow.since(progressOf(p.shared), limit)
+	}
+	m, err := p.answer(ctx, slow.period(), hangs, r.Receive)
+	if m.Outcome != nil && m.Error == "" {
+		return death.Settled(*m.Outcome), nil
+	}
+	hasBegun := p.shared.Execs() != before
 	r.fresh()
-	if p.unreadable != nil {
-		return wire.Outcome{}, p.unreadable
+	switch {
+	case m.Error != "":
+		return wire.Outcome{}, crash.Explain(errors.New("the test binary cannot run the input: " + m.Error))
+	case err == errHung:
+		return p.outcome(true, r.Timeout)
+	case err != errExited:
+		return wire.Outcome{}, err
 	}
 	o, err := p.outcome(false, 0)
-	if err == nil && !begun {
+	if err == nil && !hasBegun {
 		return wire.Outcome{}, fmt.Errorf("%w (%v)", ErrIdle, &TargetError{p.cmd.ProcessState.String(), p.output.String()})
 	}
 	return o, err
-}
-
-func (r *Runner) hang() (wire.Outcome, error) {
-	p := r.p
-	p.dump()
-	r.fresh()
-	return p.outcome(true, r.Timeout)
 }
 
 // Withhold keeps the variables that a failure was recorded without from the next runs, until restore is called.

@@ -37,7 +37,7 @@ func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
 		return err
 	}
 	if s.Pending && t.found[c.Key] {
-		return t.release(c.Fault, s.Input) // one of many that fail like this
+		return t.release(*s, c.Fault) // one of many that fail like this
 	}
 	known, err := t.Known.Explain(ctx, t.Runner, t.Description, c.Outcome)
 	if err != nil {
@@ -49,7 +49,7 @@ func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
 		if known && c.Key == s.Key {
 			s.Aside = new(AsideOf(wire.Known, "with the cause of a known scenario", s.Outcome))
 		}
-		return t.release(c.Fault, s.Input)
+		return t.release(*s, c.Fault)
 	}
 	if death.IsKilled(c.Outcome) && c.Hits < c.Runs {
 		c.Hits = 0 // whoever ended the search may have ended these runs too

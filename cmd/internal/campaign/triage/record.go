@@ -74,7 +74,7 @@ func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.F
 func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *folder.Failure, others []Suspect, err error) {
 	switch {
 	case t.found[f.Key]: // another suspect had the same key when it ran alone
-		return nil, nil, t.released(s, f.Fault)
+		return nil, nil, t.release(s, f.Fault)
 	case t.keepsEarlier(f):
 		f, others, err = t.name(ctx, f)
 	default:
@@ -88,28 +88,23 @@ func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *f
 	if err != nil {
 		return nil, nil, err
 	}
-	return f, others, t.released(s, f.Fault)
-}
-
-// released is release for a suspect that may not have ended its process.
-func (t *Triage) released(s Suspect, fault wire.Fault) error {
-	if !s.Died {
-		return nil
-	}
-	return t.release(fault, s.Input)
+	return f, others, t.release(s, f.Fault)
 }
 
 // release is what becomes of the input of a process that died, when its
 // failure has been recorded. One that fails without ending its process may
 // have been in the corpus, and another did the killing: it takes its place
 // again.
-func (t *Triage) release(fault wire.Fault, input []byte) error {
+func (t *Triage) release(s Suspect, fault wire.Fault) error {
+	if !s.Died {
+		return nil
+	}
 	if !repro.Fatal(fault) {
-		if err := t.Folder.Restore(input); err != nil {
+		if err := t.Folder.Restore(s.Input); err != nil {
 			return err
 		}
 	}
-	return t.Folder.ClearSuspect(input)
+	return t.Folder.ClearSuspect(s.Input)
 }
 
 func (t *Triage) Write(f *folder.Failure) error {

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
@@ -134,7 +135,7 @@ func (d drawn) search(t *testing.T, protocol int, bug string, added addition, se
 		if err != nil {
 			t.Fatal(err)
 		}
-		c.Known = []*known.Bug{{Path: "known.scenario", Scenario: s}}
+		c.Known = []*known.Bug{{Scenario: &judge.Scenario{Path: "known.scenario", Scenario: s}}}
 		c.Shrink, c.Unminimized = campaign.DefaultShrink, false // or any run that is not recognized at once would be a failure
 	}
 	var err error

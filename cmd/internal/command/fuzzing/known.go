@@ -107,7 +107,7 @@ func (s *Search) knownFor(t *target.Target) (all []*known.Bug, err error) {
 		case other || s.several && !t.Package.Simulated:
 			t.Logf("known %s is not of %s", k.Path, t.Name)
 		default:
-			all = append(all, &known.Bug{Path: k.Path, Scenario: k.Scenario.Scenario})
+			all = append(all, &known.Bug{Scenario: k.Scenario})
 		}
 	}
 	return all, nil
