@@ -32,7 +32,7 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
-	folder, bin, err := t.Lock(ctx)
+	folder, bin, err := t.Lock(ctx, folder.Open)
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func (p *Package) blameC(ctx context.Context, err error) error {
 	}
 	env, _ := shipped.Env(ctx, p.Dir) // or else err says the same
 	var blamed []string
-	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, append([]string{"-test"}, p.patterns()...)...) {
+	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, append([]string{"-test"}, p.Patterns()...)...) {
 		if !strings.Contains(c.ImportPath, " ") && mentions(err, c.ImportPath, c.Name+".", c.Dir) {
 			blamed = append(blamed, c.ImportPath)
 		}

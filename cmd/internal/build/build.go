@@ -38,9 +38,6 @@ type Options struct {
 
 	Mutants bool // as in rewrite.Config
 
-	More     []string // sidecar files beside Annotations
-	Packages []string // that they annotate
-
 	Places  []scenario.State // of kind Func, for which a cluster needs sites
 	Lenient bool             // as in rewrite.Config
 
@@ -133,7 +130,7 @@ func (o *Options) key(ctx context.Context, p *Package) (context.Context, string,
 		return nil, "", err
 	}
 	ctx = p.context(ctx)
-	l, err := buildid.List(ctx, p.Dir, nil, p.patterns())
+	l, err := buildid.List(ctx, p.Dir, nil, p.Patterns())
 	if err != nil {
 		return nil, "", err
 	}
@@ -143,8 +140,8 @@ func (o *Options) key(ctx context.Context, p *Package) (context.Context, string,
 		}
 	}
 	all := l
-	if more := addedImports(l, slices.Concat(o.Annotations, o.More)); len(more) > 0 {
-		if all, err = buildid.List(ctx, p.Dir, nil, append(p.patterns(), more...)); err != nil {
+	if more := addedImports(l, o.Annotations); len(more) > 0 {
+		if all, err = buildid.List(ctx, p.Dir, nil, append(p.Patterns(), more...)); err != nil {
 			return nil, "", err
 		}
 	}
@@ -179,7 +176,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 	c := rewrite.Config{
 		Dir:        p.Dir,
 		Patterns:   []string{"."},
-		Sidecars:   slices.Concat(o.Annotations, o.More),
+		Sidecars:   o.Annotations,
 		Out:        out,
 		Skip:       o.Skip,
 		Programs:   p.RequiredPrograms(),
@@ -189,7 +186,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
 		Target:     ijon.Files,
 		Aims:       o.Aims,
-		Hide:       p.CanRace() && goenv.From(ctx).Race(),
+		Hide:       p.HasOverlay() && goenv.From(ctx).Race(),
 		Places:     o.Places,
 		Lenient:    o.Lenient,
 		Nodes:      p.Nodes,
@@ -208,7 +205,6 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		c.Patterns = append(c.Patterns, o.Instrument...)
 	}
 	c.Patterns = append(c.Patterns, p.OwnPrograms()...)
-	c.Patterns = append(c.Patterns, o.Packages...)
 	if o.Dictionary != "" {
 		c.Dictionaries = []string{o.Dictionary}
 	}

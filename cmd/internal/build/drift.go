@@ -1,7 +1,6 @@
 package build
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,7 +66,8 @@ func (p *Package) checkVersions(ctx context.Context, dir string, logf func(strin
 			warnings = fmt.Appendf(warnings, "%s is built with other dependencies than its go.mod requires: %s (%s)\n", server, listDrifts(drifts), advice)
 		}
 	}
-	return cmp.Or(wholefile.Write(filepath.Join(dir, driftFile), warnings, 0o644), logDrift(dir, logf))
+	logLines(warnings, logf)
+	return wholefile.Write(filepath.Join(dir, driftFile), warnings, 0o644)
 }
 
 // refuseReplacement returns the error for a dependency that only the harness or only its server replaces so, or nil
@@ -97,16 +97,15 @@ func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error
 
 // LogDrift repeats what the build of b has said about the versions of dependencies.
 func (b *Binary) LogDrift(logf func(string, ...any)) error {
-	return logDrift(filepath.Dir(b.Path), logf)
+	warnings, err := os.ReadFile(filepath.Join(filepath.Dir(b.Path), driftFile))
+	logLines(warnings, logf)
+	return err
 }
 
-// logDrift repeats the warnings of the build in dir.
-func logDrift(dir string, logf func(string, ...any)) error {
-	warnings, err := os.ReadFile(filepath.Join(dir, driftFile))
-	for line := range strings.Lines(string(warnings)) {
+func logLines(text []byte, logf func(string, ...any)) {
+	for line := range strings.Lines(string(text)) {
 		logf("%s", strings.TrimSpace(line))
 	}
-	return err
 }
 
 func listDrifts(drifts []module.Drift) string {

@@ -22,16 +22,18 @@ import (
 type Package struct {
 	ImportPath string
 	Dir        string
-	Module     struct{ Path, Dir, GoMod string } // the main module
-	Targets    []string                          // its fuzz functions, in the order of the source
-	Simulated  bool                              // its tests use package cluster
-	Nodes      bool                              `json:",omitempty"` // its tests use package nodes, and not package cluster
-	Programs   []string                          // that its clusters run: import paths of main packages
+	Module     struct {
+		Path, Dir string
+		Main      bool
+	}
+	Targets   []string // its fuzz functions, in the order of the source
+	Simulated bool     // its tests use package cluster
+	Nodes     bool     `json:",omitempty"` // its tests use package nodes, and not package cluster
+	Programs  []string // that its clusters run: import paths of main packages
 
 	GoFiles, TestGoFiles, XTestGoFiles []string
 
 	imports []string // of its tests, outside the standard library and ijongo
-	main    bool     // in a main module
 	rapid   bool     // its tests import pgregory.net/rapid
 
 	goroutines bool // its tests have nodes with goroutines, which need the simulator's scheduler

@@ -28,12 +28,11 @@ func fingerprint(l *golist.Listing, o Options) (string, error) {
 	}
 	h := sha256.New()
 	fmt.Fprintf(h, "%s %s %q %q\n", program, l.Sum, l.Dir, l.Patterns)
-	fmt.Fprintf(h, "%q %q %q %q %q %q %v %q\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target, o.Mutants, o.Packages)
-	fmt.Fprintln(h, o.Lenient)
+	fmt.Fprintf(h, "%q %q %q %q %q %q %v %v\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target, o.Mutants, o.Lenient)
 	for _, s := range o.Places {
 		fmt.Fprintln(h, s)
 	}
-	for _, path := range slices.Concat(o.Annotations, o.More) {
+	for _, path := range o.Annotations {
 		addSidecar(h, path)
 	}
 	if o.Dictionary != "" {

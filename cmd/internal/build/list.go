@@ -36,23 +36,9 @@ func List(ctx context.Context, patterns ...string) ([]*Package, error) {
 
 // InMainModule reports whether p is the user's, not a dependency or a package
 // of the standard library.
-func (p *Package) InMainModule() bool { return p.main }
+func (p *Package) InMainModule() bool { return p.Module.Main }
 
 // list runs go list in dir.
 func list(ctx context.Context, dir, pattern string) ([]*Package, error) {
-	type listed struct {
-		Package
-		Module struct {
-			Path, Dir, GoMod string
-			Main             bool
-		}
-	}
-	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,GoFiles,TestGoFiles,XTestGoFiles", "--", pattern))
-	var found []*Package
-	for _, p := range all {
-		m := &p.Package.Module
-		m.Path, m.Dir, m.GoMod, p.main = p.Module.Path, p.Module.Dir, p.Module.GoMod, p.Module.Main
-		found = append(found, &p.Package)
-	}
-	return found, err
+	return goenv.Decode[*Package](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,GoFiles,TestGoFiles,XTestGoFiles", "--", pattern))
 }

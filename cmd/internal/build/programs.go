@@ -24,7 +24,7 @@ func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (cont
 	ctx = p.context(ctx)
 	ctx = collectLess(goenv.From(ctx), freeMemory()).Context(ctx)
 	c := rewrite.Compiler{ImportsOnly: true}
-	if !p.needsOverlay() {
+	if !p.HasOverlay() {
 		return ctx, c, nil
 	}
 	c.Progress = logf                        // servers and the simulated standard library take minutes, unlike a library

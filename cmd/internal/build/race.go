@@ -14,8 +14,9 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// CanRace reports whether the package has clusters or nodes with goroutines, whose races fail a run.
-func (p *Package) CanRace() bool { return p.needsOverlay() }
+// HasOverlay reports whether the package is built with the simulator's standard library: it has clusters, or nodes with
+// goroutines. Only then does a race fail a run.
+func (p *Package) HasOverlay() bool { return p.Simulated || p.goroutines }
 
 // linkHarnessFiles returns the linker flag that names the files which import package nodes, or "" if the build needs
 // none. The race detector does not report their accesses.
@@ -23,7 +24,7 @@ func (p *Package) linkHarnessFiles(ctx context.Context) (string, error) {
 	if !p.goroutines || !goenv.From(ctx).Race() {
 		return "", nil
 	}
-	listing, err := buildid.List(ctx, p.Dir, nil, p.patterns())
+	listing, err := buildid.List(ctx, p.Dir, nil, p.Patterns())
 	if err != nil {
 		return "", err
 	}

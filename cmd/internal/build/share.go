@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/posix"
@@ -90,19 +89,15 @@ func fill(ctx context.Context, p *Package, o Options, store slot.Store, key stri
 // purpose is what stays the same after an edit or a commit. Builds for different purposes do not replace each other.
 func (o *Options) purpose(env goenv.Env) string {
 	var sidecars []string
-	for _, path := range slices.Concat(o.Annotations, o.More) {
+	for _, path := range o.Annotations {
 		sidecars = append(sidecars, filepath.Base(path)) // the directory may be temporary
 	}
 	return fmt.Sprintln(sidecars, o.Instrument, o.Skip, o.Changed != "", o.Aims, o.Dictionary, o.Target, o.Mutants, o.Places,
 		env.Flag("tags"), env.Race(), o.Versions)
 }
 
-// linkFrom makes the links in dir. They replace the build that an earlier release has made there. The Programs
-// get no link, because such a release would write through it.
+// linkFrom makes the links to the binary and the copy in dir.
 func (b *Binary) linkFrom(dir string) (err error) {
-	for _, name := range []string{keyFile, driftFile, programsDir} {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
-	}
 	for _, name := range []string{binary, copyDir} {
 		err = errors.Join(err, slot.Link(filepath.Join(b.lease.Dir, name), filepath.Join(dir, name)))
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
-	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 )
 
@@ -42,12 +41,11 @@ func firstCheckBeside(dir string) (*annot.Directive, error) {
 		return nil, err
 	}
 	for _, name := range names {
-		src, err := textfile.Read(name, textfile.MaxSize)
+		annotated, err := buildid.SidecarPackages(name)
 		if err != nil {
 			return nil, err
 		}
-		parsed, _ := annot.ParseSidecar(name, src) // the commands that use the file report its faults
-		for _, p := range parsed.Packages {
+		for _, p := range annotated {
 			directives := p.Directives()
 			if i := slices.IndexFunc(directives, (*annot.Directive).IsCheck); i >= 0 {
 				return directives[i], nil

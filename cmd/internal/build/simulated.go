@@ -14,20 +14,17 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// needsOverlay reports whether the package is built with the simulator's standard library.
-func (p *Package) needsOverlay() bool { return p.Simulated || p.goroutines }
-
 // context returns the context for go commands about the package. They build a simulated one
 // with cgo only if it has C, unless the user has set CGO_ENABLED or the race detector needs it.
 func (p *Package) context(ctx context.Context) context.Context {
-	if !p.needsOverlay() {
+	if !p.HasOverlay() {
 		return ctx
 	}
-	return buildid.ChooseCgo(ctx, p.Dir, p.patterns()).Context(ctx)
+	return buildid.ChooseCgo(ctx, p.Dir, p.Patterns()).Context(ctx)
 }
 
-// patterns name the target and its programs for go list.
-func (p *Package) patterns() []string { return append([]string{"."}, p.RequiredPrograms()...) }
+// Patterns name the target and its programs for go list.
+func (p *Package) Patterns() []string { return append([]string{"."}, p.RequiredPrograms()...) }
 
 // findPrograms finds the calls of Program and Upgrade in the test files of one package. Those whose path is
 // not a constant fail when the harness runs.

@@ -127,7 +127,6 @@ func TestEveryInputIsInTheKey_Slow(t *testing.T) {
 		{"-skip", func() { o.Skip = []string{"new.go"} }},
 		{"-aim", func() { o.Aims = []string{"m.F"} }},
 		{"mutants", func() { o.Mutants = true }},
-		{"the packages of further sidecars", func() { o.Packages = []string{"dep"} }},
 		{"a tag", func() { env = env.WithTags("slow") }},
 		{"a flag of the go command", func() { env = env.With("GOFLAGS=-gcflags=-N") }},
 		{"a dependency in a directory", func() { write("dep/dep.go", "package dep\nvar X int\n") }},

@@ -24,17 +24,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Lock locks the campaign directory and builds the target for it.
-func (t *Target) Lock(ctx context.Context) (*folder.Folder, *build.Binary, error) {
-	return t.lock(ctx, folder.Open)
-}
-
-// LockForSearch is like Lock, and the verdict of the previous search no longer stands.
-func (t *Target) LockForSearch(ctx context.Context) (*folder.Folder, *build.Binary, error) {
-	return t.lock(ctx, folder.OpenForSearch)
-}
-
-func (t *Target) lock(ctx context.Context, open func(dir, name string, info folder.Info) (*folder.Folder, error)) (*folder.Folder, *build.Binary, error) {
+// Lock locks the campaign directory and builds the target for it. open is [folder.Open] or [folder.OpenForSearch].
+func (t *Target) Lock(ctx context.Context, open func(dir, name string, info folder.Info) (*folder.Folder, error)) (*folder.Folder, *build.Binary, error) {
 	f, err := open(t.Dir, t.Campaign, t.Info)
 	if err != nil {
 		return nil, nil, err
@@ -226,7 +217,7 @@ func (t *Target) Sum(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return buildid.Sum(t.Context(ctx), t.Package.Dir, nil, t.patterns(), sidecars)
+	return buildid.Sum(t.Context(ctx), t.Package.Dir, nil, t.Package.Patterns(), sidecars)
 }
 
 // Fingerprint returns the fingerprint of a cluster's source. It returns nil for any other target.

@@ -9,11 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -109,7 +108,7 @@ func (t *Target) UseAnnotations(ctx context.Context, sidecars []string) error {
 
 // foreignPackage returns the first package that a sidecar names and that is not in the build of t, or "".
 func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, error) {
-	text, err := textfile.Read(sidecar, textfile.MaxSize)
+	annotated, err := buildid.SidecarPackages(sidecar)
 	if err != nil {
 		return "", err
 	}
@@ -121,8 +120,7 @@ func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, er
 	for _, p := range listing.Built() {
 		built[p.Path()] = true
 	}
-	parsed, _ := annot.ParseSidecar(sidecar, text) // the build reports any syntax errors
-	for _, p := range parsed.Packages {
+	for _, p := range annotated {
 		if !built[p.Path] {
 			return p.Path, nil
 		}

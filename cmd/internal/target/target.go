@@ -129,9 +129,9 @@ func (t *Target) setEnv(ctx context.Context) error {
 	}
 	env := goenv.From(ctx).WithTags(t.Info.Tags)
 	switch {
-	case !t.Package.CanRace() && t.Info.Race:
+	case !t.Package.HasOverlay() && t.Info.Race:
 		return fmt.Errorf("-race is for clusters and nodes with Goroutines, and %s has none (for other fuzz functions write GOFLAGS=-race)", t.Package.ImportPath)
-	case !t.Package.CanRace():
+	case !t.Package.HasOverlay():
 	case t.Info.Race || env.Race():
 		env, t.Info.Race = env.WithRace(), true // so that failures record it
 	}
@@ -140,17 +140,14 @@ func (t *Target) setEnv(ctx context.Context) error {
 		return err
 	}
 	if t.env = goenv.From(ctx); t.Package.Simulated {
-		t.env = buildid.ChooseCgo(ctx, t.Package.Dir, t.patterns())
+		t.env = buildid.ChooseCgo(ctx, t.Package.Dir, t.Package.Patterns())
 	}
 	return nil
 }
 
-// patterns name the package and its Programs for go list.
-func (t *Target) patterns() []string { return append([]string{"."}, t.Package.RequiredPrograms()...) }
-
 // Listing returns the packages of which the target is built. A bundle has none.
 func (t *Target) Listing(ctx context.Context) (*golist.Listing, error) {
-	return buildid.List(t.Context(ctx), t.Package.Dir, nil, t.patterns())
+	return buildid.List(t.Context(ctx), t.Package.Dir, nil, t.Package.Patterns())
 }
 
 func withVersions(ctx context.Context, dir string, versions []string) (context.Context, error) {

@@ -66,7 +66,7 @@ func (t *Target) RecordVariables(ctx context.Context, listed []string) error {
 				t.Logf("the harness reads $%s, but does not get the host's value (choose another name, or write the value in the harness)", name)
 			}
 		case set && isListed:
-			i.Env = append(slices.DeleteFunc(slices.Clone(i.Env), func(v string) bool { return nameOf(v) == name }), name+"="+value)
+			i.Env = append(slices.DeleteFunc(slices.Clone(i.Env), func(v string) bool { return untrusted.VariableName(v) == name }), name+"="+value)
 			i.Unset = slices.DeleteFunc(slices.Clone(i.Unset), func(v string) bool { return v == name })
 		case t.records(name):
 		case !set || t.withholdsOthers():
@@ -80,14 +80,9 @@ func (t *Target) RecordVariables(ctx context.Context, listed []string) error {
 	return err
 }
 
-func nameOf(variable string) string {
-	name, _, _ := strings.Cut(variable, "=")
-	return name
-}
-
 // records reports whether the settings say that a variable is set, or that it is not.
 func (t *Target) records(name string) bool {
-	return slices.Contains(t.Info.Unset, name) || slices.ContainsFunc(t.Info.Env, func(v string) bool { return nameOf(v) == name })
+	return slices.Contains(t.Info.Unset, name) || slices.ContainsFunc(t.Info.Env, func(v string) bool { return untrusted.VariableName(v) == name })
 }
 
 // describesHost reports whether a variable means something on this host only, or may not stand in a scenario.
@@ -127,7 +122,7 @@ func (t *Target) passedVariables() []string {
 		return !isSet(name) || describesHost(name) || slices.Contains(withheld, name)
 	})
 	for _, v := range t.Info.Env {
-		passed = append(passed, nameOf(v))
+		passed = append(passed, untrusted.VariableName(v))
 	}
 	return passed
 }
@@ -139,7 +134,7 @@ func (t *Target) optionalVariables() []string {
 	}
 	var names []string
 	for _, v := range os.Environ() {
-		if name := nameOf(v); name != "" && !describesHost(name) && !slices.Contains(t.Info.Env, v) {
+		if name := untrusted.VariableName(v); name != "" && !describesHost(name) && !slices.Contains(t.Info.Env, v) {
 			names = append(names, name)
 		}
 	}

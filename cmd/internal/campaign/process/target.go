@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -66,8 +67,7 @@ func (t Target) Command() []string {
 // environ returns the environment of a process of t, given that of this process.
 func (t Target) environ(inherited []string) []string {
 	return slices.DeleteFunc(slices.Concat(inherited, t.Env), func(v string) bool {
-		name, _, _ := strings.Cut(v, "=")
-		return slices.Contains(t.Unset, name)
+		return slices.Contains(t.Unset, untrusted.VariableName(v))
 	})
 }
 

@@ -42,21 +42,15 @@ var nativeOnly = [][2]string{
 	{"-why", "afl-fuzz does not say why it keeps an input"},
 }
 
-// CheckEngine returns an error if there is no engine of that name.
-func CheckEngine(name string) error {
-	if name != Native && name != AFL {
-		return fmt.Errorf("-engine %s (there are %s and %s)", name, Native, AFL)
-	}
-	return nil
-}
-
 // checkEngine refuses flags that the engine does not have.
 func (s *Search) checkEngine() error {
 	switch {
 	case s.Engine == Native && s.Mutator != "":
 		return errors.New("-mutator is for -engine afl (the native engine has its own mutator)")
+	case s.Engine == Native:
+		return nil
 	case s.Engine != AFL:
-		return CheckEngine(s.Engine)
+		return fmt.Errorf("-engine %s (there are %s and %s)", s.Engine, Native, AFL)
 	}
 	for _, n := range nativeOnly {
 		if s.Given[n[0]] {

@@ -74,11 +74,6 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 	return err
 }
 
-// Limited reports whether the search ends without a failure.
-func (s *Search) Limited() bool {
-	return s.Config.Time > 0 || s.Config.Execs > 0
-}
-
 // A Campaign is the search of one target, ready for [campaign.Run].
 type Campaign struct {
 	Target *target.Target
@@ -100,7 +95,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if err := t.RecordVariables(ctx, s.Variables); err != nil {
 		return nil, err
 	}
-	folder, bin, err := t.LockForSearch(ctx)
+	folder, bin, err := t.Lock(ctx, folder.OpenForSearch)
 	if errors.Is(err, context.Canceled) {
 		return nil, errors.New("ijongo: interrupted before the search began")
 	}
@@ -112,10 +107,9 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if s.Near != "" {
 		c.Near, c.Which.Known = t.Scenario, t.Info.Passes
 	}
-	if c.Code, err = t.Sum(ctx); err != nil {
-		return nil, errors.Join(err, folder.Close())
+	if c.Code, err = t.Sum(ctx); err == nil {
+		c.Fingerprint, err = t.Fingerprint(ctx)
 	}
-	c.Fingerprint, err = t.Fingerprint(ctx)
 	if err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}

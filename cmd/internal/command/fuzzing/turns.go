@@ -67,7 +67,7 @@ func (s Search) InTurns(ctx context.Context, functions []target.Function, turn T
 	}
 	s.several = true
 	s.Config.SharesChecks = true
-	endless := !s.Limited()
+	endless := s.Config.Time == 0 && s.Config.Execs == 0
 	for left := slices.Clone(all); len(left) > 0; s.Config.Seed++ {
 		if endless {
 			s.Config.Time = defaultTurn * time.Duration(len(left))

@@ -10,7 +10,7 @@ import (
 
 // Args are the arguments of go test.
 type Args struct {
-	Flags    []string // each with its value, if it has one, as -name=value or as two words
+	Flags    []string // each is one word: -name or -name=value
 	Packages []string // patterns; at least "."
 	Rest     []string // -args, the flags that go test does not know, and what follows -args
 
@@ -132,21 +132,22 @@ func (a *Args) add(name, value string, words []string) error {
 	case "tags":
 		a.Tags = value
 	}
+	word := strings.Join(words, "=")
 	if slices.Contains(outputs, name) {
 		abs, err := filepath.Abs(value) // the tests run elsewhere
 		if err != nil {
 			return err
 		}
-		words = []string{"-" + name + "=" + abs}
+		word = "-" + name + "=" + abs
 	}
-	a.Flags = append(a.Flags, words...)
+	a.Flags = append(a.Flags, word)
 	return nil
 }
 
 // Has reports whether the flag is set.
 func (a *Args) Has(name string) bool {
 	return slices.ContainsFunc(a.Flags, func(word string) bool {
-		n, _, _, ok := cutFlag(word)
-		return ok && n == name
+		n, _, _, _ := cutFlag(word)
+		return n == name
 	})
 }

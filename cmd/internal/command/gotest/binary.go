@@ -19,12 +19,8 @@ var notForSeeds = append([]string{
 // builds, each as one word. It leaves out -run, -skip, -v and -json, which say
 // what is run and shown.
 func (a *Args) ForBinary() (build, test []string, err error) {
-	for i := 0; i < len(a.Flags); i++ {
-		name, value, hasValue, _ := cutFlag(a.Flags[i])
-		if !hasValue && !slices.Contains(switches, name) {
-			i++
-			value, hasValue = a.Flags[i], true
-		}
+	for _, flag := range a.Flags {
+		name, value, hasValue, _ := cutFlag(flag)
 		word := name
 		if hasValue {
 			word += "=" + value
@@ -44,11 +40,9 @@ func (a *Args) ForBinary() (build, test []string, err error) {
 
 // Value returns the value of a flag, or nothing if it is not given.
 func (a *Args) Value(name string) (value string) {
-	for i, word := range a.Flags {
-		if n, v, hasValue, ok := cutFlag(word); ok && n == name {
-			if value = v; !hasValue && i+1 < len(a.Flags) {
-				value = a.Flags[i+1]
-			}
+	for _, word := range a.Flags {
+		if n, v, _, _ := cutFlag(word); n == name {
+			value = v
 		}
 	}
 	return value

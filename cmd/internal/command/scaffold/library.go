@@ -66,7 +66,7 @@ func requireImports(ctx context.Context, dir, importPath string) error {
 // SuggestForLibrary returns at most n suggestions for the module's library. It leaves out other modules, because
 // no run can show yet whether their states matter.
 func (m *Module) SuggestForLibrary(ctx context.Context, n int) ([]suggest.Suggestion, error) {
-	return suggest.Find(ctx, m.Dir, m.Library.own, n)
+	return suggest.Options{}.Find(ctx, m.Dir, m.Library.own, n)
 }
 
 const emptySidecar = `module %s

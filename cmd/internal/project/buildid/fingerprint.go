@@ -14,7 +14,6 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -66,12 +65,11 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 func AddConstants(p *fingerprint.Program, sidecars []string) error {
 	var lines []string
 	for _, name := range sidecars {
-		src, err := textfile.Read(name, textfile.MaxSize)
+		annotated, err := SidecarPackages(name)
 		if err != nil {
 			return err
 		}
-		parsed, _ := annot.ParseSidecar(name, src) // the build reports the errors
-		for _, sp := range parsed.Packages {
+		for _, sp := range annotated {
 			for _, c := range sp.Consts {
 				lines = append(lines, sp.Path+" "+c.Subject()+" = "+c.Value.Text)
 			}

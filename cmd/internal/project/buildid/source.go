@@ -51,16 +51,19 @@ func Sidecars(dir string) ([]string, error) {
 	return names, err
 }
 
+// SidecarPackages returns the packages that a sidecar annotates. It leaves errors of syntax to the rewriter.
+func SidecarPackages(path string) ([]*annot.SidecarPackage, error) {
+	src, err := textfile.Read(path, textfile.MaxSize)
+	parsed, _ := annot.ParseSidecar(path, src)
+	return parsed.Packages, err
+}
+
 // OfSidecar returns the paths of a sidecar and of the files that it adds to packages. It leaves
 // errors in the sidecar to the rewriter.
 func OfSidecar(path string) []string {
 	paths := []string{path}
-	src, err := textfile.Read(path, textfile.MaxSize)
-	if err != nil {
-		return paths
-	}
-	parsed, _ := annot.ParseSidecar(path, src)
-	for _, p := range parsed.Packages {
+	annotated, _ := SidecarPackages(path)
+	for _, p := range annotated {
 		for _, a := range p.Adds {
 			paths = append(paths, a.Path())
 		}

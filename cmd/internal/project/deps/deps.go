@@ -26,45 +26,35 @@ type System struct {
 	Modules []string
 }
 
-type listed struct {
-	ImportPath, Name  string
-	DepOnly           bool
-	Imports, CgoFiles []string
-	Module            struct{ Path string }
-}
-
 // Find returns the system whose servers are the packages that patterns match.
 func Find(ctx context.Context, dir string, patterns []string) (System, error) {
 	args := append([]string{"list", "-deps", "-json=ImportPath,Name,DepOnly,Imports,CgoFiles,Module", "--"}, patterns...)
-	all, err := goenv.Decode[listed](module.Go(ctx, dir, args...))
-	return systemOf(all), err
+	all, err := goenv.Decode[*golist.Package](module.Go(ctx, dir, args...))
+	return systemOf(all, isNamed), err
 }
+
+// isNamed reports whether a pattern of go list matches p.
+func isNamed(p *golist.Package) bool { return !p.DepOnly }
 
 // Of is like Find, for servers that a listing has.
 func Of(l *golist.Listing, servers []string) System {
-	var all []listed
-	for _, p := range l.Closure(servers) {
-		if p.Module != nil {
-			all = append(all, listed{p.ImportPath, p.Name, !slices.Contains(servers, p.ImportPath), p.Imports, p.CgoFiles, struct{ Path string }{p.Module.Path}})
-		}
-	}
-	return systemOf(all)
+	return systemOf(l.Closure(servers), func(p *golist.Package) bool { return slices.Contains(servers, p.ImportPath) })
 }
 
 // systemOf takes packages that each come after their imports.
-func systemOf(all []listed) System {
-	all = slices.DeleteFunc(all, func(p listed) bool { return p.Module.Path == "" || p.Module.Path == module.Runtime })
+func systemOf(all []*golist.Package, isServer func(*golist.Package) bool) System {
+	all = slices.DeleteFunc(all, func(p *golist.Package) bool { return p.Module == nil || p.Module.Path == module.Runtime })
 	s, reached := System{Own: map[string]bool{}}, map[string]bool{}
-	var libraries []listed
+	var libraries []*golist.Package
 	for _, p := range all {
-		if !p.DepOnly {
+		if isServer(p) {
 			s.Own[p.Module.Path], reached[p.ImportPath] = true, true
 			s.Modules = append(s.Modules, p.Module.Path)
-			libraries = append(libraries, p.wrapped(all)...)
+			libraries = append(libraries, wrapped(p, all)...)
 		}
 	}
 	for _, p := range slices.Backward(all) {
-		if reached[p.ImportPath] && (s.Own[p.Module.Path] || p.matters()) {
+		if reached[p.ImportPath] && (s.Own[p.Module.Path] || matters(p)) {
 			s.Packages = append(s.Packages, p.ImportPath)
 			for _, path := range p.Imports {
 				reached[path] = true
@@ -80,19 +70,19 @@ func systemOf(all []listed) System {
 	return s
 }
 
-func (p listed) matters() bool { return len(p.CgoFiles) == 0 && !gocode.IsUtility(p.ImportPath) }
+func matters(p *golist.Package) bool { return len(p.CgoFiles) == 0 && !gocode.IsUtility(p.ImportPath) }
 
 // wrapped returns the imports that matter of a main package that has none from its own module.
-func (p listed) wrapped(all []listed) (libraries []listed) {
+func wrapped(p *golist.Package, all []*golist.Package) (libraries []*golist.Package) {
 	if p.Name != "main" {
 		return nil
 	}
 	for _, q := range all {
 		switch {
 		case !slices.Contains(p.Imports, q.ImportPath):
-		case q.Module == p.Module:
+		case q.Module.Path == p.Module.Path:
 			return nil
-		case q.matters():
+		case matters(q):
 			libraries = append(libraries, q)
 		}
 	}

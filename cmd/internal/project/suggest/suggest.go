@@ -44,11 +44,6 @@ type Options struct {
 }
 
 // Find returns the n situations that are most worth declaring in packages, the best first.
-func Find(ctx context.Context, dir string, patterns []string, n int) ([]Suggestion, error) {
-	return Options{}.Find(ctx, dir, patterns, n)
-}
-
-// Find is like the function [Find], with options.
 func (o Options) Find(ctx context.Context, dir string, patterns []string, n int) (_ []Suggestion, err error) {
 	o.Compiler.ImportsOnly = true
 	var system deps.System

@@ -32,7 +32,7 @@ func TestKnownStates(t *testing.T) {
 			"lastSnapshotIndex", "candidateFromLeadershipTransfer", "configurations.committedIndex", "failures", "leaderID",
 		}, 4, []string{"installSnapshot", "compactLogs", "clearingLog"}},
 	} {
-		all, err := Find(t.Context(), c.dir, c.packages, 20)
+		all, err := Options{}.Find(t.Context(), c.dir, c.packages, 20)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -25,12 +25,13 @@ type Refusal struct {
 
 func (r *Refusal) Error() string {
 	if r.Key == "env" { // whose value may be a secret
-		return fmt.Sprintf("env %s: %s", nameOf(r.Value), r.why)
+		return fmt.Sprintf("env %s: %s", VariableName(r.Value), r.why)
 	}
 	return fmt.Sprintf("%s %.80q: %s", r.Key, r.Value, r.why)
 }
 
-func nameOf(variable string) string {
+// VariableName returns the name in NAME=VALUE, or in NAME alone.
+func VariableName(variable string) string {
 	name, _, _ := strings.Cut(variable, "=")
 	return name
 }
@@ -38,31 +39,34 @@ func nameOf(variable string) string {
 // A rule is the form of one setting.
 type rule struct {
 	key    string
-	values func(b scenario.Build) []string
+	values []string
 	valid  func(value string) bool
 	why    string
 }
 
-// rules leave out skip and known, which no other program sees, and annotations, which names files.
-var rules = []rule{
-	{"tags", func(b scenario.Build) []string { return []string{b.Tags} }, tags.MatchString,
-		"a tag has only letters, digits, _ and . (write, for example: tags purego,netgo)"},
-	{"with", func(b scenario.Build) []string { return b.With }, isVersion,
-		"not a version of a module (write, for example: with example.com/kv@v1.2.3)"},
-	{"instrument", func(b scenario.Build) []string { return []string{b.Instrument} }, arePatterns,
-		"not a list of package patterns (write, for example: instrument example.com/kv/...)"},
-	{"aim", func(b scenario.Build) []string { return b.Aims }, isFunction,
-		"not a function (write, for example: aim example.com/kv.(*Log).Append)"},
-	{"changed", func(b scenario.Build) []string { return []string{b.Changed} }, isChange,
-		"not a revision, a patch or MODULE@VERSION (write, for example: changed v1.2.0)"},
-	{"env", func(b scenario.Build) []string { return b.Env }, func(v string) bool { return !ConfiguresTools(nameOf(v)) },
-		"a scenario cannot configure the tools (set it in your shell)"},
+// rulesOf returns the settings of b with their forms. It leaves out skip and known, which no other program sees,
+// and annotations, which names files.
+func rulesOf(b scenario.Build) []rule {
+	return []rule{
+		{"tags", []string{b.Tags}, tags.MatchString,
+			"a tag has only letters, digits, _ and . (write, for example: tags purego,netgo)"},
+		{"with", b.With, isVersion,
+			"not a version of a module (write, for example: with example.com/kv@v1.2.3)"},
+		{"instrument", []string{b.Instrument}, arePatterns,
+			"not a list of package patterns (write, for example: instrument example.com/kv/...)"},
+		{"aim", b.Aims, isFunction,
+			"not a function (write, for example: aim example.com/kv.(*Log).Append)"},
+		{"changed", []string{b.Changed}, isChange,
+			"not a revision, a patch or MODULE@VERSION (write, for example: changed v1.2.0)"},
+		{"env", b.Env, func(v string) bool { return !ConfiguresTools(VariableName(v)) },
+			"a scenario cannot configure the tools (set it in your shell)"},
+	}
 }
 
 // Check returns the first setting that may not be used, or nil.
 func Check(b scenario.Build) *Refusal {
-	for _, r := range rules {
-		for _, value := range r.values(b) {
+	for _, r := range rulesOf(b) {
+		for _, value := range r.values {
 			if value != "" && !r.valid(value) {
 				return &Refusal{r.key, value, r.why}
 			}
