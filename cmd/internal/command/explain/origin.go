@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
@@ -175,7 +176,7 @@ func replayBytes(in *stored.Input, r *Replay) {
 	if info.Passes != "" {
 		words = append(words, "-known", info.Passes)
 	}
-	env := slices.DeleteFunc(slices.Clone(info.Env), func(v string) bool { return !strings.Contains(v, "=") })
+	env := ordered.Filter(info.Env, func(v string) bool { return strings.Contains(v, "=") })
 	if info.Tags != "" {
 		env = append(env, "GOFLAGS=-tags="+strings.Join(strings.Fields(info.Tags), ","))
 	}

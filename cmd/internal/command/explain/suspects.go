@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -17,7 +18,7 @@ func (r *Report) takeSuspects(shown *wire.Played) {
 	r.Shared, r.Failing, r.Passing = d.Suspects, d.Sample.Failing, d.Sample.Passing
 	r.OtherRun = shown == nil || d.Sample.Hash != shown.Hash
 	r.NearRun = r.OtherRun && shown != nil && slices.EqualFunc(d.Sample.Acted, shown.Acted, withinDrift)
-	steps := slices.DeleteFunc(slices.Clone(d.Needed), func(i int) bool { return !edit.IsFault(r.Scenario.Steps[i]) })
+	steps := ordered.Filter(d.Needed, func(i int) bool { return edit.IsFault(r.Scenario.Steps[i]) })
 	if len(steps) == 0 {
 		steps = []int{-1} // the moments at which machines end by themselves
 	}

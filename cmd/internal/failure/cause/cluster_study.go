@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -138,7 +139,7 @@ func (m *measurement) joinRepeats() {
 	for i := 0; i < len(m.Needs); i++ {
 		first := m.Needs[i].Step
 		alike := func(n Need) bool { return repeats(m.scenario.Steps[n.Step], m.scenario.Steps[first]) }
-		group := slices.DeleteFunc(slices.Clone(m.Needs), func(n Need) bool { return !alike(n) })
+		group := ordered.Filter(m.Needs, alike)
 		if len(group) == 1 || group[0].Step != first || slices.ContainsFunc(group, func(n Need) bool { return n.Needed }) {
 			continue
 		}

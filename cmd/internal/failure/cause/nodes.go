@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -76,18 +77,13 @@ func (ofNodes) of(l *lab.Lab, s *scenario.Scenario, key string, _ int) (*Cause, 
 		m, ok := nodeMove(step)
 		lacks := func(r *run) bool { return !slices.ContainsFunc(r.scenario.Steps, m.isOf) }
 		isListed := slices.ContainsFunc(c.Moves, func(other Move) bool { return other.isOf(step) })
-		if ok && !isListed && !slices.ContainsFunc(c.failing, lacks) && !l.Fails(edit.Without(s, m.stepsOf(s)...)) {
+		if ok && !isListed && !slices.ContainsFunc(c.failing, lacks) && !l.Fails(edit.Without(s, edit.Where(s, m.isOf)...)) {
 			c.Moves = append(c.Moves, m)
 		}
 	}
 	c.findPlaces(l)
 	c.NoFault = len(c.faults()) == 0
 	return c, l.Err()
-}
-
-// stepsOf returns the steps of a scenario that have the kind of m.
-func (m Move) stepsOf(s *scenario.Scenario) []int {
-	return slices.DeleteFunc(edit.Acting(s), func(i int) bool { return !m.isOf(s.Steps[i]) })
 }
 
 func phasesOf(o wire.Outcome) trait.Phases {
@@ -103,7 +99,7 @@ func (c *Cause) namesItsPlace() bool {
 
 // faults returns the moves of c without its operations.
 func (c *Cause) faults() []Move {
-	return slices.DeleteFunc(slices.Clone(c.Moves), func(m Move) bool { return m.Verb == scenario.Do })
+	return ordered.Filter(c.Moves, func(m Move) bool { return m.Verb != scenario.Do })
 }
 
 func (c *Cause) hasMove(v scenario.Verb) bool {

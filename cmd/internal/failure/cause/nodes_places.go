@@ -75,7 +75,7 @@ func (c *Cause) findPlaces(l *lab.Lab) {
 	l.Doing = "finding where the faults have to act"
 	for i := range c.Moves {
 		m := &c.Moves[i]
-		steps := m.stepsOf(c.Scenario)
+		steps := edit.Where(c.Scenario, m.isOf)
 		switch {
 		case m.Verb == scenario.Delay && (c.namesItsPlace() || onlyTakesTime(l, c.Scenario, steps)):
 			m.Operation = ""
@@ -138,7 +138,7 @@ func withoutPreemptions(s *scenario.Scenario) *scenario.Scenario {
 	return s
 }
 
-func powerCuts(s *scenario.Scenario) []int { return Move{Verb: scenario.PowerCut}.stepsOf(s) }
+func powerCuts(s *scenario.Scenario) []int { return edit.Where(s, Move{Verb: scenario.PowerCut}.isOf) }
 
 // onlyTakesTime reports whether a scenario also fails if some delays pause their whole node. No other goroutine overtakes
 // the delayed one then, so its place does not matter.
@@ -250,7 +250,7 @@ func MeetingOf(l *lab.Lab, s *scenario.Scenario, step int) Meeting {
 	}
 	names := NamesOf(meeting(only(nil, true)).Messages)
 	for _, name := range slices.Backward(slices.Clone(names)) {
-		rest := slices.DeleteFunc(slices.Clone(names), func(other string) bool { return other == name })
+		rest := ordered.Filter(names, func(other string) bool { return other != name })
 		if l.FailsIn(lab.With(s, only(rest, false))) {
 			names = rest
 		}
@@ -360,7 +360,7 @@ func (c *Cause) needsTrail() bool {
 // stepsFor returns the steps of a run that make a move at its place, or may do so.
 func (r *run) stepsFor(m Move) []int {
 	p := r.outcome.Played
-	return slices.DeleteFunc(m.stepsOf(r.scenario), func(i int) bool {
+	return slices.DeleteFunc(edit.Where(r.scenario, m.isOf), func(i int) bool {
 		var met []string
 		switch step := r.scenario.Steps[i]; {
 		case m.meets == nil:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -34,7 +35,7 @@ func (d *Diagnosis) Confirmed() []Cause {
 	if d == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(d.Causes), func(c Cause) bool { return !c.Confirmed })
+	return ordered.Filter(d.Causes, func(c Cause) bool { return c.Confirmed })
 }
 
 // A Kind says which experiment has found a cause.

@@ -47,14 +47,9 @@ func (j Judge) Reseeded(ctx context.Context, in repro.Input, n int) iter.Seq2[wi
 	padded := append(bytes.Clone(in.Data), make([]byte, max(0, j.Header-len(in.Data)))...)
 	events := 1 + (len(padded)-j.Header)/j.Record
 	seeds := rand.NewChaCha8([32]byte{})
-	inputs := func(yield func([]byte) bool) {
-		for range min(n, mostEvents/events) {
-			other := bytes.Clone(padded)
-			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
-			if !yield(other) {
-				return
-			}
-		}
-	}
-	return j.Each(ctx, inputs, false)
+	return j.Series(ctx, min(n, mostEvents/events), func(int) []byte {
+		other := bytes.Clone(padded)
+		seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
+		return other
+	})
 }

@@ -73,8 +73,8 @@ func (v Variant) text() []byte {
 	if !v.unedited && !s.OfNodes {
 		s.Forget()
 	}
-	s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest = "", "", 0, 0, 0, 0
-	s.Check = ""
+	s.ForgetRuns()
+	s.Expect, s.Check, s.Cause, s.Digest = "", "", "", 0
 	return s.Format()
 }
 

@@ -2,11 +2,9 @@ package repro
 
 import (
 	"context"
-	"iter"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -21,13 +19,18 @@ func (h Harness) Chances(ctx context.Context, input Input, key string, runs, mos
 		ends, err = h.RandomSteps(ctx, s, runs)
 	}
 	chances = bisect(h.Len(input), most, runs, func(n int) int {
-		inputs := h.generate(runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.Prefix(input, n)...)) })
-		if s != nil {
-			inputs = continuations(s, n, ends)
+		m := h.maker()
+		continuation := func(i int) []byte {
+			if s == nil {
+				return m.extended(h.Prefix(input, n))
+			}
+			c := edit.Prefix(s, n)
+			c.Steps = append(c.Steps, ends[i]...)
+			return c.Format()
 		}
 		var rate lab.Rate
 		if err == nil {
-			rate, err = count(h.Each(ctx, inputs, false), withKey(key))
+			rate, err = count(h.Series(ctx, runs, continuation), withKey(key))
 		}
 		return rate.Hits
 	})
@@ -97,17 +100,4 @@ func (h Harness) Spare(ctx context.Context, input Input, key string) (same, othe
 		}
 	}
 	return same, other, nil
-}
-
-// continuations yields the text of one scenario for each of ends: the first n steps of s, followed by that end.
-func continuations(s *scenario.Scenario, n int, ends [][]scenario.Step) iter.Seq[[]byte] {
-	return func(yield func([]byte) bool) {
-		for _, end := range ends {
-			c := edit.Prefix(s, n)
-			c.Steps = append(c.Steps, end...)
-			if !yield(c.Format()) {
-				return
-			}
-		}
-	}
 }

@@ -61,3 +61,11 @@ func AskOne(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outco
 func Fatal(f wire.Fault) bool {
 	return f == wire.Crash || f == wire.Exit || f == wire.Hang || f == wire.Memory
 }
+
+// Series runs n inputs in order, and yields their outcomes. The function nth makes each input just before its run.
+func (h Harness) Series(ctx context.Context, n int, nth func(i int) []byte) iter.Seq2[wire.Outcome, error] {
+	return h.Each(ctx, func(yield func([]byte) bool) {
+		for i := 0; i < n && yield(nth(i)); i++ {
+		}
+	}, false)
+}

@@ -11,33 +11,23 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Similar runs n mutants of a byte input, or a scenario with the n seeds after its own.
 func (h Harness) Similar(ctx context.Context, input Input, n int) iter.Seq2[wire.Outcome, error] {
 	if s := input.Scenario; s != nil {
-		return h.Each(ctx, func(yield func([]byte) bool) {
-			for i := range n {
-				if !yield(lab.Seeds(s.Seed).Of(s, i).Format()) {
-					return
-				}
-			}
-		}, false)
+		return h.Series(ctx, n, func(i int) []byte { return rules.OtherSeed(s, s.Seed, i).Format() })
 	}
-	parent := &mutate.Parent{Data: input.Data}
-	return h.Each(ctx, h.generate(n, func(m mutate.Maker, buf []byte) []byte {
-		return m.Mutate(append(buf, input.Data...), parent, mutate.None)
-	}), false)
+	m, parent := h.maker(), &mutate.Parent{Data: input.Data}
+	return h.Series(ctx, n, func(int) []byte { return bytes.Clone(m.Mutate(append(m.buf, input.Data...), parent, mutate.None)) })
 }
 
 // Random runs n random inputs, of the lengths that a search tries.
 func (h Harness) Random(ctx context.Context, n int) iter.Seq2[wire.Outcome, error] {
-	k := 0
-	return h.Each(ctx, h.generate(n, func(m mutate.Maker, buf []byte) []byte {
-		k++
-		return m.Fresh(buf, m.Lengths()[k%len(m.Lengths())])
-	}), false)
+	m := h.maker()
+	return h.Series(ctx, n, func(i int) []byte { return bytes.Clone(m.Fresh(m.buf, m.Lengths()[(i+1)%len(m.Lengths())])) })
 }
 
 // MutantRate measures how many of n mutants of a byte input fail with key, so that a fix can be judged later.
@@ -55,19 +45,19 @@ func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault
 	}, withKey(key))
 }
 
-// generate returns n inputs that a mutator makes, in memory that has room for the longest.
-func (h Harness) generate(n int, with func(m mutate.Maker, buf []byte) []byte) iter.Seq[[]byte] {
-	return func(yield func([]byte) bool) {
-		m := mutate.New(mutate.NewRNG(1, 0, 0), h.Declared(), wire.MaxInput, mutate.Vocabulary{})
-		buf := make([]byte, 0, wire.MaxInput+h.Header+h.Record)
-		for n > 0 {
-			if !yield(bytes.Clone(with(m, buf))) {
-				return
-			}
-			n--
-		}
-	}
+// A maker makes byte inputs. Each new maker makes the same ones.
+type maker struct {
+	mutate.Maker
+	buf []byte // empty, with room for the longest input
 }
+
+func (h Harness) maker() maker {
+	m := mutate.New(mutate.NewRNG(1, 0, 0), h.Declared(), wire.MaxInput, mutate.Vocabulary{})
+	return maker{m, make([]byte, 0, wire.MaxInput+h.Header+h.Record)}
+}
+
+// extended returns a prefix with random events after it.
+func (m maker) extended(prefix []byte) []byte { return bytes.Clone(m.Extend(append(m.buf, prefix...))) }
 
 // count returns the rate of the runs that fail.
 func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (r lab.Rate, err error) {
@@ -97,9 +87,9 @@ func (h Harness) RandomSteps(ctx context.Context, s *scenario.Scenario, n int) (
 	if err != nil {
 		return nil, err
 	}
-	makeInput := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, header...)) }
-	for input := range h.generate(n, makeInput) {
-		random, _, err := Read(ctx, h, input)
+	m := h.maker()
+	for range n {
+		random, _, err := Read(ctx, h, m.extended(header))
 		if random == nil {
 			return nil, cmp.Or(err, errors.New("the harness does not work with the settings of the scenario"))
 		}

@@ -3,10 +3,10 @@ package repro
 import (
 	"context"
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -66,11 +66,7 @@ func (h Harness) TestTriggers(ctx context.Context, s *scenario.Scenario, key str
 
 // playAll runs the scenarios, and returns how many fail with the given key. It stops at the first run that hangs.
 func (h Harness) playAll(ctx context.Context, all []*scenario.Scenario, key string) (rate lab.Rate, runs []*wire.Played, err error) {
-	var inputs [][]byte
-	for _, s := range all {
-		inputs = append(inputs, s.Format())
-	}
-	for o, err := range h.Each(ctx, slices.Values(inputs), false) {
+	for o, err := range h.Series(ctx, len(all), func(i int) []byte { return all[i].Format() }) {
 		if err != nil || o.Fault == wire.Hang {
 			return rate, runs, err
 		}
@@ -105,7 +101,7 @@ func atRandomMoment(s *scenario.Scenario, i int, played *wire.Played, random *ra
 // resolveIt writes the names of nodes in place of "it" and its peers. It stops after the first trigger, which gives
 // "it" a new meaning.
 func resolveIt(steps []scenario.Step, it string, nodes []string) {
-	peers := slices.DeleteFunc(slices.Clone(nodes), func(name string) bool { return name == it })
+	peers := ordered.Filter(nodes, func(name string) bool { return name != it })
 	resolve := func(t *scenario.Target) {
 		switch t.Kind {
 		case scenario.It:

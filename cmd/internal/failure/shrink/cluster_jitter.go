@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
@@ -100,7 +101,7 @@ func leaveOut(t *scenario.Target, name string, servers []string) bool {
 	if t.Kind == scenario.All || t.Kind == scenario.Peers {
 		names = servers
 	}
-	rest := slices.DeleteFunc(slices.Clone(names), func(other string) bool { return other == name })
+	rest := ordered.Filter(names, func(other string) bool { return other != name })
 	if len(rest) == 0 || len(rest) == len(names) {
 		return false
 	}

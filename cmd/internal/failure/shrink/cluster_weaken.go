@@ -1,7 +1,6 @@
 package shrink
 
 import (
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -32,7 +31,7 @@ func weaken(s *scenario.Step) {
 // repeatsOf returns the steps with the same action and trigger as step i, including i.
 func repeatsOf(s *scenario.Scenario, i int) []int {
 	text := func(s scenario.Step) string { return scenario.Step{When: s.When, Action: s.Action}.String() }
-	return slices.DeleteFunc(edit.Acting(s), func(j int) bool { return text(s.Steps[j]) != text(s.Steps[i]) })
+	return edit.Where(s, func(step scenario.Step) bool { return text(step) == text(s.Steps[i]) })
 }
 
 // weaker proposes a weaker action for step i. Its repetitions change too, or they would hide the difference.

@@ -162,7 +162,7 @@ func strongest(all []Shared) []Shared {
 // ofOneCrash keeps the stacks of only one crash: the first whose strength is close to that of the strongest
 // stack. Among the goroutines of several crashes, one is always strongest by chance.
 func ofOneCrash(all []Shared) []Shared {
-	stacks := slices.DeleteFunc(slices.Clone(all), func(s Shared) bool { return s.Kind != Stack })
+	stacks := ordered.Filter(all, func(s Shared) bool { return s.Kind == Stack })
 	least, first := bestOf(stacks)-weaker, time.Duration(math.MaxInt64)
 	for _, s := range stacks {
 		if s.strength() >= least {

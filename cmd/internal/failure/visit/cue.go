@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -162,20 +163,20 @@ func (c Cue) callsAround() []wire.Record {
 }
 
 // outward returns the elements in the order at, at+1, at-1, at+2 and so on.
-func outward[E any](all []E, at int) (ordered []E) {
+func outward[E any](all []E, at int) (result []E) {
 	for d := range len(all) {
 		if at-d >= 0 {
-			ordered = append(ordered, all[at-d])
+			result = append(result, all[at-d])
 		}
 		if at+d+1 < len(all) {
-			ordered = append(ordered, all[at+d+1])
+			result = append(result, all[at+d+1])
 		}
 	}
-	return ordered
+	return result
 }
 
 // preferring returns the selected elements, and then the others.
 func preferring[E any](all []E, selects func(E) bool) []E {
-	first := slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !selects(e) })
+	first := ordered.Filter(all, selects)
 	return append(first, slices.DeleteFunc(all, selects)...)
 }

@@ -179,12 +179,7 @@ func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario 
 	if len(s.Machines) == 0 || len(added) == 0 || isHarsh(s, p) {
 		return nil
 	}
-	var linkSteps []int // the indexes of the steps that act on a link, whose ends are Target and Other
-	for _, i := range edit.Acting(s) {
-		if s.Steps[i].Other.Kind != scenario.None {
-			linkSteps = append(linkSteps, i)
-		}
-	}
+	linkSteps := edit.Where(s, func(step scenario.Step) bool { return step.Other.Kind != scenario.None })
 	widenOther := func(step *scenario.Step) { step.Other = widenedEnd(step.Other, step.Target, added) }
 	widenTarget := func(step *scenario.Step) { step.Target = widenedEnd(step.Target, step.Other, added) }
 	return []*scenario.Scenario{edit.Steps(s, widenOther, linkSteps...), edit.Steps(s, widenTarget, linkSteps...)}

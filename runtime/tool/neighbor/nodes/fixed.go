@@ -131,10 +131,10 @@ func (s *search) effectsWithoutFaults(t *trial) ([]scenario.Effects, error) {
 		allNodes.askAllNodes()
 		batch = append(batch, sameNodes, allNodes)
 	}
-	requests := t.requests()
+	requests := edit.Where(t.Scenario, scenario.Step.IsRequest)
 	possible := make([]scenario.Effects, len(t.Steps))
 	err := s.play(batch, func(control *trial, o wire.Outcome) bool {
-		for nth, i := range control.requests() {
+		for nth, i := range edit.Where(control.Scenario, scenario.Step.IsRequest) {
 			if o.Played != nil && i < len(o.Played.Achieved) {
 				possible[requests[nth]] |= scenario.Effects(o.Played.Achieved[i])
 			}
@@ -142,16 +142,6 @@ func (s *search) effectsWithoutFaults(t *trial) ([]scenario.Effects, error) {
 		return true
 	})
 	return possible, err
-}
-
-// requests returns the indexes of the steps that call an operation.
-func (t *trial) requests() (indexes []int) {
-	for i, step := range t.Steps {
-		if step.IsRequest() {
-			indexes = append(indexes, i)
-		}
-	}
-	return indexes
 }
 
 // withoutFaults returns a copy of the trial with waits in place of its faults.
@@ -168,7 +158,7 @@ func (t *trial) withoutFaults() *trial {
 
 // askAllNodes sends each request of the trial to all nodes, even if its trigger does not come.
 func (t *trial) askAllNodes() {
-	for _, i := range slices.Backward(t.requests()) {
+	for _, i := range slices.Backward(edit.Where(t.Scenario, scenario.Step.IsRequest)) {
 		t.Steps[i].Target = scenario.Target{Kind: scenario.All}
 		if t.Steps[i].When != nil {
 			t.insertAction(i, scenario.Action{Verb: scenario.Wait})

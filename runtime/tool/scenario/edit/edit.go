@@ -54,7 +54,7 @@ func WithoutFunc(s *scenario.Scenario, gone func(i int, step scenario.Step) bool
 
 // Faultless returns s without the faults among its steps.
 func Faultless(s *scenario.Scenario) *scenario.Scenario {
-	return WithoutFunc(s, func(_ int, step scenario.Step) bool { return IsFault(step) })
+	return Without(s, Where(s, IsFault)...)
 }
 
 // momentary are the verbs that take no duration.

@@ -11,12 +11,12 @@ import (
 
 // Jitters returns the indexes of the steps with jitter, which delays the packets of a link by random times.
 func Jitters(s *scenario.Scenario) []int {
-	return slices.DeleteFunc(Acting(s), func(i int) bool { return s.Steps[i].Verb != scenario.Jitter })
+	return Where(s, func(step scenario.Step) bool { return step.Verb == scenario.Jitter })
 }
 
 // LatePackets returns the indexes of the steps that delay a single packet of a link, as with "only 3rd packet".
 func LatePackets(s *scenario.Scenario) []int {
-	return slices.DeleteFunc(Acting(s), func(i int) bool { return s.Steps[i].Packet == 0 })
+	return Where(s, func(step scenario.Step) bool { return step.Packet != 0 })
 }
 
 // WithLaterPackets returns s with the delays of single packets and of jitter multiplied by a factor.

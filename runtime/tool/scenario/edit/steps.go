@@ -16,9 +16,12 @@ func Acts(s scenario.Step) bool {
 }
 
 // Acting returns the indexes of the steps that act.
-func Acting(s *scenario.Scenario) (steps []int) {
+func Acting(s *scenario.Scenario) []int { return Where(s, Acts) }
+
+// Where returns the indexes of the steps that act, and that a function selects.
+func Where(s *scenario.Scenario, selects func(scenario.Step) bool) (steps []int) {
 	for i, step := range s.Steps {
-		if Acts(step) {
+		if Acts(step) && selects(step) {
 			steps = append(steps, i)
 		}
 	}
