@@ -105,7 +105,7 @@ func (s *search) keepDearest() error {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
-	return s.Target.Meter.SaveDearest(func(rank int, o *wire.Outcome) (string, error) {
+	return s.Target.Meter().SaveDearest(func(rank int, o *wire.Outcome) (string, error) {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return "", err
 		}

@@ -126,7 +126,7 @@ const DefaultShrink = 2 * time.Minute
 // result have what it had found until then.
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()
-	c.Target.Meter = meter.New()
+	c.Target.SetMeter(meter.New())
 	d, err := c.Target.DescribeWithout(ctx, c.Timeout, c.Without)
 	if err != nil {
 		return nil, err

@@ -34,7 +34,7 @@ func (s *search) report() progress.Progress {
 	s.jobs.show(&p)
 	s.aside.show(&p)
 	if s.AFL == nil { // afl-fuzz starts its processes itself, so the meter does not see them
-		p.Account = s.Target.Meter.Account()
+		p.Account = s.Target.Meter().Account()
 	}
 	if p.Steering != nil && s.Near == nil { // with -near the user has chosen the calls, which may be meant to fail
 		p.Steering.Operations = p.Account.Calls

@@ -7,7 +7,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
-	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
@@ -20,7 +19,8 @@ func TestExaminingShare(t *testing.T) {
 	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), meter.New()
 	s.tally = newTally(nil, 1)
 	s.Known = known.Bugs{{Cause: &cause.Cause{Key: "another"}}}
-	by := &triage.Triage{Config: triage.Config{Target: process.Target{Meter: m}, Folder: new(folder.Folder), Known: s.Known}}
+	by := &triage.Triage{Config: triage.Config{Folder: new(folder.Folder), Known: s.Known}}
+	by.Target.SetMeter(m)
 	s.refiner = refine.New(by, refine.Config{})
 	s.refiner.Start()
 	searching, examining := m.Open(0, wire.TaskSearch), m.Open(0, wire.TaskExamine)

@@ -25,6 +25,9 @@ type Pace struct {
 	spent   atomic.Int64
 }
 
+// SetPace lets p hold back the runs of the Runners of t.
+func (t *Target) SetPace(p *Pace) { t.pace = p }
+
 // SetAwaited says whether the workers wait for these runs. If they do, no run is held back.
 func (p *Pace) SetAwaited(awaited bool) { p.awaited.Store(awaited) }
 
@@ -71,7 +74,7 @@ func (r *Runner) Until(ctx context.Context, scale time.Duration, isOver func(wor
 		cancel()
 		return ctx, cancel
 	}
-	clock := &worktime.Clock{Limit: scale, Own: true, Held: r.target.Pace.holds}
+	clock := &worktime.Clock{Limit: scale, Own: true, Held: r.target.pace.holds}
 	go func() {
 		defer cancel()
 		for tick := time.Tick(clock.Period()); !isOver(clock.Worked()); {

@@ -27,7 +27,7 @@ func TestPace(t *testing.T) {
 func TestLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &Pace{begin: time.Now(), workers: 1}
-		ctx, stop := NewRunner(Target{Pace: p}, 0).Limit(t.Context(), time.Minute)
+		ctx, stop := NewRunner(Target{pace: p}, 0).Limit(t.Context(), time.Minute)
 		defer stop()
 		ran := time.Duration(0)
 		for ; ctx.Err() == nil; ran += 7 * time.Second {
@@ -51,7 +51,7 @@ func TestLimitOfShortRuns(t *testing.T) {
 	}
 	const limit = 500 * time.Millisecond
 	p := &Pace{begin: time.Now(), workers: 1}
-	ctx, stop := NewRunner(Target{Pace: p}, 0).Limit(t.Context(), limit)
+	ctx, stop := NewRunner(Target{pace: p}, 0).Limit(t.Context(), limit)
 	defer stop()
 	before, _ := worktime.CPU(os.Getpid())
 	for ctx.Err() == nil {

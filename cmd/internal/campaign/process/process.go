@@ -150,7 +150,7 @@ func (p *process) start(config wire.Config, counters *os.File) error {
 	if config.Mode == wire.Search {
 		task = wire.TaskSearch
 	}
-	p.tab = p.target.Meter.Open(p.cmd.Process.Pid, task)
+	p.tab = p.target.Meter().Open(p.cmd.Process.Pid, task)
 	p.requests = requestWriter
 	go p.readUntilExit(outputReader, messageReader)
 	return nil

@@ -91,7 +91,7 @@ func (r *Runner) fresh() {
 
 // Do makes the run that a request describes. An error means that there was no run.
 func (r *Runner) Do(ctx context.Context, q wire.Request) (wire.Outcome, error) {
-	defer r.target.Pace.start(ctx)()
+	defer r.target.pace.start(ctx)()
 	o, err := r.once(ctx, q)
 	for again := 1; again < MaxIdleDeaths && r.retries(err); again++ {
 		o, err = r.once(ctx, q)

@@ -54,10 +54,17 @@ type Target struct {
 	// Edges are those of the binary's counters. Without them, the branches that nodes take have no places.
 	Edges []*cover.Edge
 
-	Pace  *Pace        // holds back the runs of its Runners; may be nil
-	Meter *meter.Meter // counts the CPU time of its processes; may be nil
+	pace  *Pace        // holds back the runs of its Runners; may be nil
+	meter *meter.Meter // counts the CPU time of its processes; may be nil
 	Lanes int          // how many processes a Runner may have; 0 until that is known
 }
+
+// Meter returns what counts the CPU time of the target's processes, or nil. It is no exported field, because the
+// benchmarks send a Target with package gob.
+func (t *Target) Meter() *meter.Meter { return t.meter }
+
+// SetMeter lets m count the CPU time of the target's processes.
+func (t *Target) SetMeter(m *meter.Meter) { t.meter = m }
 
 // Command returns the command that starts the target.
 func (t Target) Command() []string {

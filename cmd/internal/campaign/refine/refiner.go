@@ -57,7 +57,7 @@ func New(t *triage.Triage, c Config) *Refiner {
 		r.pace = process.NewPace(c.Workers, c.Searched)
 	}
 	paced := t.Target
-	paced.Pace = r.pace
+	paced.SetPace(r.pace)
 	r.runner = process.NewRunner(paced, 2*t.Timeout)
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
 	r.budget = &budget{runner: r.runner, most: c.Shrink, least: leastWork}
@@ -71,7 +71,7 @@ func New(t *triage.Triage, c Config) *Refiner {
 	}
 	if len(r.bugs) > 0 {
 		r.past = r.runnerPastKnown()
-		r.share = &examiningShare{meter: t.Target.Meter, least: r.budget.least}
+		r.share = &examiningShare{meter: t.Target.Meter(), least: r.budget.least}
 		if c.ByRuns {
 			r.share.least *= leastByRuns
 		}

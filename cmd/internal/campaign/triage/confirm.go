@@ -88,7 +88,7 @@ const (
 func (t *Triage) tooDear(c *confirmation) bool {
 	limit := confirmCPU
 	if t.Kind.Costly {
-		limit = max(confirmCostlyCPU, wire.DefaultCostLimit*t.Target.Meter.UsualRun())
+		limit = max(confirmCostlyCPU, wire.DefaultCostLimit*t.Target.Meter().UsualRun())
 	}
 	return c.cpu+c.cpu/time.Duration(c.Runs) > limit
 }
@@ -96,7 +96,7 @@ func (t *Triage) tooDear(c *confirmation) bool {
 // repeat counts how often the suspect fails in the same way. If it never does but
 // fails in another, that other way is taken.
 func (t *Triage) repeat(ctx context.Context, r *process.Runner, s Suspect) (confirmation, error) {
-	c, cpu, task := confirmation{Outcome: s.Outcome}, t.Target.Meter, meter.TaskOf(ctx)
+	c, cpu, task := confirmation{Outcome: s.Outcome}, t.Target.Meter(), meter.TaskOf(ctx)
 	r.UpdateMeter()
 	before := cpu.SpentOn(task)
 	input, err := engine.Lasting(ctx, r.Harness(t.Description), s.Parsed) // what is saved has to fail

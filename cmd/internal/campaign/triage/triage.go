@@ -92,14 +92,14 @@ func (t *Triage) Counts(f *folder.Failure) func(text string) bool {
 
 // Decide confirms a suspect, and records its failure if it has one. It returns the suspect with the result.
 func (t *Triage) Decide(ctx context.Context, s Suspect) Suspect {
-	before := t.Target.Meter.SpentOn(wire.TaskConfirm)
+	before := t.Target.Meter().SpentOn(wire.TaskConfirm)
 	s.Err = t.confirm(ctx, &s)
 	if s.Failure != nil {
 		s.Failure, s.Others, s.Err = t.record(ctx, s, s.Failure)
 	}
 	t.Runner.Fresh()
 	if t.Kind.Costly && !s.Pending {
-		t.Target.Meter.Confirmed(s.Outcome, t.Target.Meter.SpentOn(wire.TaskConfirm)-before)
+		t.Target.Meter().Confirmed(s.Outcome, t.Target.Meter().SpentOn(wire.TaskConfirm)-before)
 	}
 	return s
 }

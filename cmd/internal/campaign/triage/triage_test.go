@@ -52,9 +52,9 @@ func TestConfirmingHasALimit(t *testing.T) {
 	} {
 		by := new(Triage)
 		by.Kind.Costly = test.usual > 0
-		by.Target.Meter = meter.New()
+		by.Target.SetMeter(meter.New())
 		stated := &wire.Account{Kinds: []wire.Part{{Runs: 1, CPU: test.usual}}}
-		by.Target.Meter.Open(0, wire.TaskSearch).Receive(&wire.Message{Statement: &wire.Statement{Account: stated}})
+		by.Target.Meter().Open(0, wire.TaskSearch).Receive(&wire.Message{Statement: &wire.Statement{Account: stated}})
 		s := &Suspect{Outcome: wire.Outcome{Fault: wire.Violated, Key: "lost"}, Died: test.died}
 		c := &confirmation{Outcome: s.Outcome, Rate: lab.Rate{Hits: test.hits, Runs: test.runs}, cpu: test.cpu}
 		if got := by.enough(s, c); got != test.want {
