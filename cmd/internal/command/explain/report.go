@@ -245,7 +245,7 @@ func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
 		r.Spare = spare
 		r.failsOtherwise = other > 0
 	}
-	chances, err := engine.FailureOf(in.Harness, input).Chances(ctx, r.Key, r.Runs)
+	chances, err := in.Chances(ctx, input, r.Key, r.Runs)
 	if err != nil {
 		return err
 	}

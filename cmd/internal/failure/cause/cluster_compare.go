@@ -22,8 +22,8 @@ func (c *Cause) unlike(r *run) bool {
 	return r.outcome.FailsWith(c.Key) && !c.same(r.outcome)
 }
 
-// names reports whether the states of c are those that a vaguer cause only hits: its failing runs make the moves of c, and
-// are not known to need more.
+// names reports whether the states of c are those that a vaguer cause only hits: its failing runs make the moves of c,
+// and are not known to need more.
 func (c *Cause) names(vague *Cause) bool {
 	return c.specific() && !vague.general() && len(vague.Moves) <= len(c.Moves) && vague.makes(c)
 }
@@ -77,10 +77,10 @@ func hasSettings(s *scenario.Scenario, settings scenario.Choices) bool {
 	})
 }
 
-// compareTraits compares the rare traits of two causes. It sets shared if there are some, and more than half of those of
-// each cause are in the failing runs of the other. It sets disjoint if both causes have rare traits and neither has any of
-// the other's. Rarity is judged by the passing runs of both causes, so a trait that merely follows from the faults of
-// either is not rare.
+// compareTraits compares the rare traits of two causes. It sets shared if there are some, and more than half of those
+// of each cause are in the failing runs of the other. It sets disjoint if both causes have rare traits and neither has
+// any of the other's. Rarity is judged by the passing runs of both causes, so a trait that merely follows from the
+// faults of either is not rare.
 func compareTraits(a, b *Cause) (shared, disjoint bool) {
 	passing := slices.Concat(a.passing, b.passing)
 	ofA, ofB := a.rare(passing), b.rare(passing)

@@ -21,8 +21,8 @@
 // passing ones lack (package trait), but for the last 5 ms before the violation. Jitter is the move "slow", and so is
 // any number of late packets in a row.
 //
-// [Same] needs evidence to take two failures for one bug: a bug that is reported twice costs less than one that is hidden.
-// They have to fail the same check with like messages, and
+// [Same] needs evidence to take two failures for one bug: a bug that is reported twice costs less than one that is
+// hidden. They have to fail the same check with like messages, and
 //
 //   - the failing runs of each make the moves of the other at its states; or each needs one move, and at the same state; or
 //     the runs of one that has no states hit those of the other, and it is not known to need more; or
@@ -50,20 +50,20 @@
 //
 // # Nodes
 //
-// The runs of nodes are cheap, and most faults of their links can stand in for each other. [SampleNodes] varies the scenario
-// in about a hundred runs, and the rare traits are what nearly all failing runs have and few passing ones. A move is a kind
-// of step, at any time. Some moves have a place: the function of a delay or a preemption, the file that a power cut loses,
-// the callback that stalls or fails, and the field of a lie.
+// The runs of nodes are cheap, and most faults of their links can stand in for each other. [SampleNodes] varies the
+// scenario in about a hundred runs, and the rare traits are what nearly all failing runs have and few passing ones. A
+// move is a kind of step, at any time. Some moves have a place: the function of a delay or a preemption, the file that
+// a power cut loses, the callback that stalls or fails, and the field of a lie.
 //
-// Two failures are one bug if they have the same check and message, the same messages repeat in their stalls, and they need
-// the same places. Each also has to have more than half of the rare traits of the other, or three quarters if the earlier
-// one is accepted. Without a rare branch in common they have to need the same operations and faults, on the same kinds of
-// message, with crashes between the same calls. Branches in test files do not count. For a panic, a deadlock or a hang the
-// key has the place, so operations do not count.
+// Two failures are one bug if they have the same check and message, the same messages repeat in their stalls, and they
+// need the same places. Each also has to have more than half of the rare traits of the other, or three quarters if the
+// earlier one is accepted. Without a rare branch in common they have to need the same operations and faults, on the
+// same kinds of message, with crashes between the same calls. Branches in test files do not count. For a panic, a
+// deadlock or a hang the key has the place, so operations do not count.
 //
-// A run is ascribed to a cause if it has its message, makes its moves, has three quarters of its rare traits, and passes
-// without each of the moves. If it also needs other steps, or takes an unknown branch, it is shrunk briefly and tested
-// again. For a cause with eight or more rare traits that is done only to some runs.
+// A run is ascribed to a cause if it has its message, makes its moves, has three quarters of its rare traits, and
+// passes without each of the moves. If it also needs other steps, or takes an unknown branch, it is shrunk briefly and
+// tested again. For a cause with eight or more rare traits that is done only to some runs.
 //
 // # Limits
 //

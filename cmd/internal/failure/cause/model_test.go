@@ -38,7 +38,8 @@ func (d deed) within(state string, window time.Duration) bool {
 	return since >= 0 && since <= window
 }
 
-// A bug returns the key and any message of the failure that some deeds lead to, or "", and a line that the machine then logs.
+// A bug returns the key and any message of the failure that some deeds lead to, or "", and a line that the machine then
+// logs.
 type bug func(s *scenario.Scenario, deeds []deed) (key, log string)
 
 // anyDeed returns the bug of a single deed.

@@ -42,14 +42,15 @@ func (r *run) mayPreempt(m Move) []string {
 	return nil
 }
 
-// fitsNodes reports whether a run of nodes has the message of c, makes its moves, and has nearly all of its rare traits.
+// fitsNodes reports whether a run of nodes has the message of c, makes its moves, and has nearly all of its rare
+// traits.
 func (c *Cause) fitsNodes(r *run) bool {
 	lacksMove := slices.ContainsFunc(c.telling(), func(m Move) bool { return len(r.stepsFor(m)) == 0 && r.mayPreempt(m) == nil })
 	return c.Concerns(r.outcome.Key) && !lacksMove && c.sounds(r) && c.share(r.has) > mostTraits
 }
 
-// failsWithout returns a variant of a run that lacks something that c needs, and still fails. It returns nil if there is
-// none. A long run makes the moves of a cause and has its traits by chance, so only this shows that it needs them.
+// failsWithout returns a variant of a run that lacks something that c needs, and still fails. It returns nil if there
+// is none. A long run makes the moves of a cause and has its traits by chance, so only this shows that it needs them.
 func (c *Cause) failsWithout(l *lab.Lab, r *run) *lab.Variant {
 	var all []lab.Variant
 	for _, m := range c.telling() {
@@ -97,8 +98,8 @@ func (c *Cause) allowEdges(r trait.Run) {
 	}
 }
 
-// isForeign reports whether a run takes an edge that no run with the cause c has taken. Most runs of a large library do, so
-// it counts only if c has neither many traits nor a place to be known by.
+// isForeign reports whether a run takes an edge that no run with the cause c has taken. Most runs of a large library
+// do, so it counts only if c has neither many traits nor a place to be known by.
 func (c *Cause) isForeign(r *run) bool {
 	if !c.hasFewTraits() || c.namesItsPlace() {
 		return false
@@ -111,8 +112,8 @@ func (c *Cause) isForeign(r *run) bool {
 	return false
 }
 
-// The first runs that leave doubt about a cause with many traits are shrunk, and later one in so many. The shrinking ends
-// after some runs.
+// The first runs that leave doubt about a cause with many traits are shrunk, and later one in so many. The shrinking
+// ends after some runs.
 const (
 	shrunkOneIn   = 8
 	ascribingRuns = 100
@@ -176,8 +177,8 @@ func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, 
 	return Ascription{}, l.Err()
 }
 
-// shrinkBriefly returns the shortest scenario with the failure of s that ascribingRuns runs find, or fewer if ctx ends. It
-// spends the budget of the lab.
+// shrinkBriefly returns the shortest scenario with the failure of s that ascribingRuns runs find, or fewer if ctx ends.
+// It spends the budget of the lab.
 func shrinkBriefly(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario) (*scenario.Scenario, error) {
 	limited, stop := context.WithCancel(ctx)
 	defer stop()

@@ -70,8 +70,8 @@ var quotingChecks = []string{
 	"only proposed values are decided",
 }
 
-// sounds reports whether the message of a failing run of nodes can be that of c. If little else is known of c, and all of
-// its own runs have the same words, it takes these very words.
+// sounds reports whether the message of a failing run of nodes can be that of c. If little else is known of c, and all
+// of its own runs have the same words, it takes these very words.
 func (c *Cause) sounds(r *run) bool {
 	if len(c.failing) == 0 || !c.failing[0].outcome.Facts.StallsLike(r.outcome.Facts) {
 		return false

@@ -140,8 +140,8 @@ func withoutPreemptions(s *scenario.Scenario) *scenario.Scenario {
 
 func powerCuts(s *scenario.Scenario) []int { return edit.Where(s, Move{Verb: scenario.PowerCut}.isOf) }
 
-// onlyTakesTime reports whether a scenario also fails if some delays pause their whole node. No other goroutine overtakes
-// the delayed one then, so its place does not matter.
+// onlyTakesTime reports whether a scenario also fails if some delays pause their whole node. No other goroutine
+// overtakes the delayed one then, so its place does not matter.
 func onlyTakesTime(l *lab.Lab, s *scenario.Scenario, delays []int) bool {
 	paused := edit.Steps(s, func(step *scenario.Step) {
 		step.Action = scenario.Action{Verb: scenario.Pause, Target: step.Target, For: step.By}
@@ -337,8 +337,8 @@ func (w Window) sites() (sites []string) {
 	return sites
 }
 
-// closedWindow returns the window of the only crash of a scenario. It reports false if there are several crashes, or if a
-// later one does harm too.
+// closedWindow returns the window of the only crash of a scenario. It reports false if there are several crashes, or if
+// a later one does harm too.
 func closedWindow(l *lab.Lab, s *scenario.Scenario, crashes []int) (Window, bool) {
 	if len(crashes) != 1 {
 		return Window{}, false

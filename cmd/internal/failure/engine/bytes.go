@@ -3,59 +3,16 @@ package engine
 import (
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"sort"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A bytes is the failure of a harness that plays only bytes. The other engines embed it, for their byte inputs.
-type bytes struct {
-	repro.Harness
-	in     repro.Input
-	key    string // the key of the failure; if it is empty, any failure of the input itself is expected
-	anyKey bool
-}
-
-func (bytes) Steps(context.Context) (*scenario.Scenario, error) { return nil, nil }
-
-func (f bytes) Shrink(ctx context.Context, l *lab.Lab, g shrink.Goal) (shrink.Result, error) {
-	return shrink.Bytes(ctx, f.Harness, l, f.in.Data, g)
-}
-
-func (f bytes) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
-	o, err := f.Run(ctx, f.in.Data, false)
-	v := rules.OfRun(o, f.key)
-	if err != nil || v.Failed() || n == 0 {
-		return v, err
-	}
-	for o, err := range f.Similar(ctx, f.in, n) {
-		if err != nil {
-			return nil, err
-		}
-		v.Count(o)
-		if o.FailsWith(f.key) || f.anyKey && o.Fault != wire.OK { // a mutation with another key has found another bug
-			v.Result = rules.Fails
-			v.Outcome = o
-			break
-		}
-	}
-	return v, nil
-}
-
-func (f bytes) Chances(ctx context.Context, key string, runs int) ([]int, error) {
-	return f.Harness.Chances(ctx, f.in, key, runs, math.MaxInt)
-}
-
-// Trace replaces the quiet phase of a substitute by the fatal event. The lines are those of package sim, and any other
-// timeline stays as it is.
-func (f bytes) Trace(ctx context.Context) (wire.Outcome, error) {
+// traceBytes replaces the quiet phase of a substitute by the fatal event. The lines are those of package sim, and any
+// other timeline stays as it is.
+func (f Failure) traceBytes(ctx context.Context) (wire.Outcome, error) {
 	o, err := f.Run(ctx, f.in.Data, true)
 	if err != nil {
 		return o, err
@@ -72,9 +29,10 @@ func (f bytes) Trace(ctx context.Context) (wire.Outcome, error) {
 	})
 }
 
-// complete takes the outcome of a run with a timeline. If the process has died, the timeline is lost. Then complete finds
-// the longest prefix that the target survives, which has n events, and lets substitute give o a timeline from that run.
-func (f bytes) complete(ctx context.Context, o wire.Outcome, substitute func(o *wire.Outcome, survived wire.Outcome, n int)) (_ wire.Outcome, err error) {
+// complete takes the outcome of a run with a timeline. If the process has died, the timeline is lost. Then complete
+// finds the longest prefix that the target survives, which has n events, and lets substitute give o a timeline from
+// that run.
+func (f Failure) complete(ctx context.Context, o wire.Outcome, substitute func(o *wire.Outcome, survived wire.Outcome, n int)) (_ wire.Outcome, err error) {
 	if !repro.Fatal(o.Fault) || f.Record == 0 {
 		return o, nil
 	}

@@ -12,37 +12,51 @@ import (
 )
 
 // A Failure is a failing input in the harness that runs it.
-type Failure interface {
-	// Steps returns the input as a scenario that the caller may change. It converts bytes, and returns nil if they have
-	// no scenario.
-	Steps(context.Context) (*scenario.Scenario, error)
-
-	// Shrink edits the input, and returns a smaller one with the failure of a lab. That is a scenario if the input has
-	// steps. When the context ends, Shrink returns its error and the best so far.
-	Shrink(context.Context, *lab.Lab, shrink.Goal) (shrink.Result, error)
-
-	// Judge makes the input's own run, and about n runs of its neighbors, until one fails as expected. Those of a
-	// scenario have other seeds or slightly changed steps, and those of bytes are mutations.
-	Judge(ctx context.Context, n int) (*rules.Verdict, error)
-
-	// Trace runs the input, and returns its outcome with the timeline.
-	Trace(context.Context) (wire.Outcome, error)
-
-	// Chances returns, for each prefix of the input, how many of some random continuations fail with key.
-	Chances(ctx context.Context, key string, runs int) ([]int, error)
+type Failure struct {
+	repro.Harness
+	in   repro.Input
+	kind Kind
 }
 
 // FailureOf returns the failure of an input.
 func FailureOf(h repro.Harness, in repro.Input) Failure {
-	kind := Of(h.Description)
 	if in.Scenario != nil { // a harness of another kind refuses it in its first run
-		kind = OfScenario(in.Scenario)
+		return Failure{h, in, OfScenario(in.Scenario)}
 	}
-	return kind.failure(bytes{Harness: h, in: in})
+	return Failure{h, in, Of(h.Description)}
 }
 
-// Keyed returns the failure of an input that only its key describes. Its neighbors are its mutations, whatever the
-// engine is. With anyKey, any failure of a mutation counts as the same.
-func Keyed(h repro.Harness, in repro.Input, key string, anyKey bool) Failure {
-	return bytes{h, in, key, anyKey}
+// Steps returns the input as a scenario that the caller may change. It converts bytes, and returns nil if they have no
+// scenario.
+func (f Failure) Steps(ctx context.Context) (*scenario.Scenario, error) {
+	switch {
+	case f.in.Scenario != nil:
+		return f.in.Scenario.Clone(), nil
+	case !f.kind.Scenarios:
+		return nil, nil
+	}
+	s, _, err := repro.Read(ctx, f, f.in.Data)
+	return s, err
+}
+
+// Shrink edits the input, and returns a smaller one with the failure of a lab. That is a scenario if the input has
+// steps. When the context ends, Shrink returns its error and the best so far.
+func (f Failure) Shrink(ctx context.Context, l *lab.Lab, g shrink.Goal) (shrink.Result, error) {
+	s, err := f.Steps(ctx)
+	switch {
+	case err != nil:
+		return shrink.Result{Input: f.in}, err
+	case s == nil:
+		return shrink.Bytes(ctx, f.Harness, l, f.in.Data, g)
+	}
+	return f.kind.shrink(ctx, f.Harness, l, s, g)
+}
+
+// Trace runs the input, and returns its outcome with the timeline.
+func (f Failure) Trace(ctx context.Context) (wire.Outcome, error) { return f.kind.trace(f, ctx) }
+
+// Judge makes the run of a scenario, and about n runs with other seeds or slightly changed steps, until one fails as
+// expected.
+func Judge(ctx context.Context, h repro.Harness, s *scenario.Scenario, n int) (*rules.Verdict, error) {
+	return OfScenario(s).judge(&build{Harness: h, ctx: ctx}, s, n)
 }

@@ -1,10 +1,14 @@
 package engine
 
 import (
+	"context"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
-	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -24,27 +28,31 @@ type Kind struct {
 
 	Others int // how many similar inputs are worth running to judge one input
 
-	runs    func(hits, runs int, miss float64) int
-	record  func(*scenario.Scenario, *wire.Played)
-	failure func(bytes) Failure
+	runs  func(hits, runs int, miss float64) int
+	trace func(Failure, context.Context) (wire.Outcome, error)
+
+	// Only engines with scenarios have these:
+	record func(*scenario.Scenario, *wire.Played)
+	judge  func(b *build, s *scenario.Scenario, runs int) (*rules.Verdict, error)
+	shrink func(context.Context, repro.Harness, *lab.Lab, *scenario.Scenario, shrink.Goal) (shrink.Result, error)
 }
 
 // The kinds.
 var (
 	Bytes = Kind{
 		Others: 200, runs: runsOfBytes,
-		failure: func(f bytes) Failure { return f },
+		trace: Failure.traceBytes,
 	}
 	Nodes = Kind{
 		Name: "harness of nodes", Call: "nodes.Fuzz", Scenarios: true, Converts: true, Causes: true, Strikes: true,
-		Others: neighbor.LeastRuns, runs: neighbor.Runs, record: repro.RecordNodes,
-		failure: func(f bytes) Failure { return nodes{stepped{f, shrink.Nodes}} },
+		Others: nodes.LeastRuns, runs: nodes.Runs, record: repro.RecordNodes,
+		trace: Failure.traceNodes, judge: (*build).judgeNodes, shrink: shrink.Nodes,
 	}
 	Cluster = Kind{
 		Name: "simulated cluster", Call: "cluster.Fuzz", Scenarios: true, Servers: true, Costly: true, Causes: true,
 		Salts: true, Edits: true,
 		Others: 20, runs: runsOfCluster, record: repro.Record,
-		failure: func(f bytes) Failure { return cluster{stepped{f, shrink.Cluster}} },
+		trace: Failure.traceCluster, judge: (*build).judgeCluster, shrink: shrink.Cluster,
 	}
 )
 

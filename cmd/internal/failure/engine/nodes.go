@@ -6,20 +6,15 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A nodes is the failure of a harness of nodes.
-type nodes struct{ stepped }
-
-func (f nodes) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
-	if f.in.Scenario == nil {
-		return f.bytes.Judge(ctx, n)
-	}
-	b := &build{Harness: f.Harness, ctx: ctx}
-	return neighbor.Search{Scenario: f.in.Scenario, Runs: n, Annotations: f.Annotations, Items: f.Items, IsRemoved: b.isRemoved}.Judge(f.Player(ctx))
+func (b *build) judgeNodes(s *scenario.Scenario, n int) (*rules.Verdict, error) {
+	search := nodes.Search{Scenario: s, Runs: n, Annotations: b.Annotations, Items: b.Items, IsRemoved: b.isRemoved}
+	return search.Judge(b.Player(b.ctx))
 }
 
 // sparerTimelines are the timelines that call less of the user's code, each with the note that it begins with.
@@ -34,7 +29,7 @@ var sparerTimelines = []struct {
 
 // traceUnchanged runs the input with a timeline. Only such a run calls the user's functions that describe nodes and
 // messages, and a bug in those must not change the verdict. So it leaves them out if the run ends otherwise with them.
-func (f nodes) traceUnchanged(ctx context.Context) (wire.Outcome, error) {
+func (f Failure) traceUnchanged(ctx context.Context) (wire.Outcome, error) {
 	traced, traceErr := f.Run(ctx, f.in.Data, true)
 	plain, err := f.Run(ctx, f.in.Data, false)
 	if err != nil || traceErr == nil && traced.Key == plain.Key {
@@ -55,8 +50,8 @@ func (f nodes) traceUnchanged(ctx context.Context) (wire.Outcome, error) {
 	return traced, ctx.Err() // the code is not deterministic, which the caller reports
 }
 
-// Trace replaces the recovery of a substitute by the fatal step.
-func (f nodes) Trace(ctx context.Context) (wire.Outcome, error) {
+// traceNodes replaces the recovery of a substitute by the fatal step.
+func (f Failure) traceNodes(ctx context.Context) (wire.Outcome, error) {
 	o, err := f.traceUnchanged(ctx)
 	if err != nil {
 		return o, err

@@ -113,8 +113,8 @@ func (q *inquiry) lostWrite(step int) *Cause {
 	return q.confirm(c, only, spared)
 }
 
-// dataBeforeRenames moves each rename behind the unsynced writes of its file, so that a missing fsync is named first. The
-// changes are the latest first.
+// dataBeforeRenames moves each rename behind the unsynced writes of its file, so that a missing fsync is named first.
+// The changes are the latest first.
 func dataBeforeRenames(changes []wire.Point) []wire.Point {
 	var first, last []wire.Point
 	for i, p := range changes {
@@ -128,8 +128,9 @@ func dataBeforeRenames(changes []wire.Point) []wire.Point {
 	return append(first, last...)
 }
 
-// lostFile tells apart the files that one stack writes, which the variant only loses together. It returns the write whose
-// file is enough, and the variant that loses only that. If it finds none, it returns its arguments and reports false.
+// lostFile tells apart the files that one stack writes, which the variant only loses together. It returns the write
+// whose file is enough, and the variant that loses only that. If it finds none, it returns its arguments and reports
+// false.
 func (q *inquiry) lostFile(step int, only variant, lost wire.Point, changes []wire.Point) (wire.Point, variant, bool) {
 	var writes []wire.Point // the latest of each file
 	for _, p := range changes {

@@ -93,8 +93,8 @@ func (q *inquiry) has(c *Cause) bool {
 	})
 }
 
-// isRepeated reports whether a power cut or a step at a state is needed again later. The earlier one has then missed its chance,
-// and only sets the scene.
+// isRepeated reports whether a power cut or a step at a state is needed again later. The earlier one has then missed
+// its chance, and only sets the scene.
 func (q *inquiry) isRepeated(step int) bool {
 	s := q.Scenario.Steps[step]
 	return (s.When != nil || s.Verb == scenario.PowerCut) && slices.ContainsFunc(q.Needed, func(i int) bool { return i > step && q.Scenario.Steps[i].String() == s.String() })

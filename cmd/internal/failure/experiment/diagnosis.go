@@ -52,8 +52,8 @@ const (
 	SlowSync Kind = "slow fsync"
 	Argument Kind = "argument"
 
-	// Restart is a crash that also does harm at most of the other moments that were tried. That locates no fault, so it is
-	// never confirmed.
+	// Restart is a crash that also does harm at most of the other moments that were tried. That locates no fault, so it
+	// is never confirmed.
 	Restart Kind = "restart"
 )
 

@@ -154,8 +154,8 @@ func callWords(call wire.Point) string {
 	return map[string]string{wire.PointSend: "sends ", "write": "writes to ", "sync": "syncs "}[call.Kind] + call.Name
 }
 
-// crashWindow describes the calls between which a crash makes the run fail. The points are those of the failing run up to
-// the crash.
+// crashWindow describes the calls between which a crash makes the run fail. The points are those of the failing run up
+// to the crash.
 func (q *inquiry) crashWindow(c *Cause, points []wire.Point) {
 	c.Sentence = "node " + points[len(points)-1].Machine + " has to crash"
 	w, ok := cause.WindowOf(q.lab, q.Scenario, c.Step, points)

@@ -44,8 +44,8 @@ func changesBefore(p *wire.Played, mark int) (all []change) {
 	return all
 }
 
-// rank orders the changes that are tried. Data comes before directory entries, because to lose a rename is also to lose the
-// data of its file.
+// rank orders the changes that are tried. Data comes before directory entries, because to lose a rename is also to lose
+// the data of its file.
 func (c change) rank() int {
 	switch {
 	case c.isSynced:
@@ -56,7 +56,8 @@ func (c change) rank() int {
 	return 0
 }
 
-// newName returns the name to which a file has probably been renamed, or "". The trail has only the new name of a rename.
+// newName returns the name to which a file has probably been renamed, or "". The trail has only the new name of a
+// rename.
 func (c change) newName() string {
 	names := cause.NamesOf(slices.DeleteFunc(slices.Clone(c.later), func(p wire.Point) bool { return !p.OfName || p.Name == "" }))
 	if len(names) == 0 {
@@ -111,7 +112,8 @@ func (q *inquiry) losing(step int, c change, all []change) (only variant, fails 
 	if try("writes", c.Name) || try("tail", c.Name) {
 		return only, true
 	}
-	// The disk knows a file by its latest name. If the old one has nothing to lose although it is not synced, it is gone.
+	// The disk knows a file by its latest name. If the old one has nothing to lose although it is not synced, it is
+	// gone.
 	name := c.newName()
 	if name == "" || c.isSynced || q.hasTail(step, c.Name) {
 		return only, false

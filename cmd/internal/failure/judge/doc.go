@@ -12,8 +12,8 @@
 // Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the result there,
 // so that ijongo status gets the record's [Standing] without a build.
 //
-// Package runtime/tool/scenario/rules turns runs into a verdict, and package engine makes the runs that a kind of target
-// needs for that. [Failure.Runs] says how many further runs have to pass.
+// Package runtime/tool/scenario/rules turns runs into a verdict, and package engine makes the runs that a kind of
+// target needs for that. [Failure.Runs] says how many further runs have to pass.
 //
 // A flaky input of bytes or nodes is repeated until an unchanged bug is missed once in 1,000 times.
 //

@@ -58,7 +58,8 @@ type File struct {
 // FailureName matches the end of the names that a search gives to failures.
 var FailureName = regexp.MustCompile(`-[0-9a-f]{8}$`)
 
-// IsSaved reports whether a search has saved the input with a name and a note. It may fail only in the build of a search.
+// IsSaved reports whether a search has saved the input with a name and a note. It may fail only in the build of a
+// search.
 func IsSaved(name string, note args.Note) bool {
 	return FailureName.MatchString(name) || !note.IsZero()
 }
@@ -111,7 +112,7 @@ func (s *Scenario) Runs(r engine.Rule, d *wire.Description) int {
 }
 
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
-	v, err := engine.FailureOf(j.Harness, repro.Input{Scenario: s.Scenario}).Judge(ctx, n)
+	v, err := engine.Judge(ctx, j.Harness, s.Scenario, n)
 	if err == nil && v.Result == rules.Fixed {
 		err = j.requireCheck(ctx, s.Scenario, v)
 	}
@@ -131,7 +132,22 @@ type Input struct {
 func (in Input) Runs(r engine.Rule, d *wire.Description) int { return r.Runs(in.Rate, d) }
 
 func (in Input) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
-	return engine.Keyed(j.Harness, in.Input, in.Key, in.AnyKey).Judge(ctx, n)
+	o, err := j.Run(ctx, in.Data, false)
+	v := rules.OfRun(o, in.Key)
+	if err != nil || v.Failed() || n == 0 {
+		return v, err
+	}
+	for o, err := range j.Similar(ctx, in.Input, n) {
+		if err != nil {
+			return nil, err
+		}
+		v.Count(o)
+		if o.FailsWith(in.Key) || in.AnyKey && o.Fault != wire.OK { // a mutation with another key has found another bug
+			v.Result, v.Outcome = rules.Fails, o
+			break
+		}
+	}
+	return v, nil
 }
 
 // A Record is a failure that a search has recorded, in its campaign directory or in a store.

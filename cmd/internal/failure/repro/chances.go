@@ -2,6 +2,7 @@ package repro
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -10,15 +11,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Chances returns, for each prefix of a failing input, how many of some random continuations fail with key. It
-// measures at most so many prefixes.
-func (h Harness) Chances(ctx context.Context, input Input, key string, runs, most int) (chances []int, err error) {
+// Chances returns, for each prefix of a failing input, how many of some random continuations fail with key.
+func (h Harness) Chances(ctx context.Context, input Input, key string, runs int) (chances []int, err error) {
 	s := input.Scenario
 	var ends [][]scenario.Step
 	if s != nil {
 		ends, err = h.RandomSteps(ctx, s, runs)
 	}
-	chances = bisect(h.Len(input), most, runs, func(n int) int {
+	chances = bisect(h.Len(input), math.MaxInt, runs, func(n int) int {
 		m := h.maker()
 		continuation := func(i int) []byte {
 			if s == nil {
@@ -39,7 +39,7 @@ func (h Harness) Chances(ctx context.Context, input Input, key string, runs, mos
 
 // StepChances is like Chances for a scenario, whose continuations differ in the seeds of the later steps.
 func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
-	return bisect(len(s.Steps), MostPrefixes, runs, func(n int) int {
+	return bisect(len(s.Steps), mostPrefixes, runs, func(n int) int {
 		if n == len(s.Steps) { // that is the failing run
 			return runs
 		}
@@ -48,9 +48,9 @@ func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
 	})
 }
 
-// MostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
+// mostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
 // steps.
-const MostPrefixes = 14
+const mostPrefixes = 14
 
 // bisect returns how many of some runs fail after each prefix up to the last. It measures at most so many prefixes,
 // and splits the interval with the largest difference first. Between two close counts it assumes the earlier one.

@@ -34,9 +34,7 @@ func (k *clusterShrinker) atNearStates(w witness, i int) (all []*scenario.Scenar
 	l := k.visits()
 	for _, a := range l.Anchors(s, i) {
 		if a.Acts-a.At <= within && (a.Coincidence < 10*visit.Significant && !l.Astray || s.IsWindow()) {
-			anywhere, _ := l.Anchored(w.Scenario, i, a, true)
-			there, _ := l.Anchored(w.Scenario, i, a, false)
-			all = append(all, anywhere, there)
+			all = append(all, l.Anchored(w.Scenario, i, a, true), l.Anchored(w.Scenario, i, a, false))
 		}
 	}
 	return all

@@ -16,7 +16,7 @@ import (
 // the jitter by one step for each packet that has to be late. These steps fail with more seeds, and show the cause.
 
 const (
-	fewLate  = 8  // if a run needs more late packets, another run is sought first; see late_brief.go
+	fewLate  = 8  // if a run needs more late packets, another run is sought first; see cluster_late_brief.go
 	mostLate = 32 // how many late packets are worth a step each; later edits remove many of these steps
 )
 

@@ -93,8 +93,8 @@ func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = edit.Wait })...)
 }
 
-// withoutAnchor returns scenarios without step i, in which the trigger of the next step waits for more visits. Nodes pass
-// a lock or a channel often, so a trigger before such a place may only serve to restart the count.
+// withoutAnchor returns scenarios without step i, in which the trigger of the next step waits for more visits. Nodes
+// pass a lock or a channel often, so a trigger before such a place may only serve to restart the count.
 func withoutAnchor(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	const mostFurther = 8
 	if i+1 == len(s.Steps) || s.Steps[i].When == nil {

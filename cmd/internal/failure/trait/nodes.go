@@ -10,7 +10,8 @@ import (
 )
 
 // The traits of nodes are the edges that they take, the messages that they get, and where their goroutines wait. Their
-// runs are cheap, so dozens of runs on each side decide, and none of the rules for servers' calls and restarts is needed.
+// runs are cheap, so dozens of runs on each side decide, and none of the rules for servers' calls and restarts is
+// needed.
 
 // Phases says which phases of a run of nodes have traits of their own.
 type Phases struct {

@@ -149,12 +149,12 @@ func (l *Log) Cued(s scenario.Step, a Anchor, since time.Duration, anywhere bool
 	return s
 }
 
-// Anchored returns s with step i waiting for an anchor, and where that step is now. It returns nil if
+// Anchored returns s with step i waiting for an anchor. It returns nil if
 // the visit came before the step was due. The steps after it keep their distance from it.
-func (l *Log) Anchored(s *scenario.Scenario, i int, a Anchor, anywhere bool) (*scenario.Scenario, int) {
+func (l *Log) Anchored(s *scenario.Scenario, i int, a Anchor, anywhere bool) *scenario.Scenario {
 	out, to, since := s.Clone(), i, l.Armed(i)
 	if a.At <= since {
-		return nil, 0
+		return nil
 	}
 	// A trigger holds up the steps after it, but a window does not. So the step moves behind the steps that
 	// acted before its anchor.
@@ -170,7 +170,7 @@ func (l *Log) Anchored(s *scenario.Scenario, i int, a Anchor, anywhere bool) (*s
 	}
 	out.Steps[to] = l.Cued(s.Steps[i], a, since, anywhere)
 	l.follow(out, to+1, a)
-	return out, to
+	return out
 }
 
 // follow makes the steps from i on, up to the next trigger or window, relative to an anchor: in their

@@ -8,9 +8,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// Half a fix often copes with as many operations as the shrunk scenario has, and fails with a few more. For example, two
-// calls of Signal wake two waiters. Such a failure needs the operations in a certain number and order, which no single
-// change guesses. So this file draws crowds: neighbors with further copies of the scenario's own steps.
+// Half a fix often copes with as many operations as the shrunk scenario has, and fails with a few more. For example,
+// two calls of Signal wake two waiters. Such a failure needs the operations in a certain number and order, which no
+// single change guesses. So this file draws crowds: neighbors with further copies of the scenario's own steps.
 
 // tryCrowds plays crowds until one fails as expected. They get as many runs as s.Runs.
 func (s *search) tryCrowds() error {

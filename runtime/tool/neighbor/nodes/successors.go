@@ -13,8 +13,8 @@ import (
 )
 
 // A fix may remove the very lock or channel operation that a trigger waits for, as the fix of a nested RLock has to.
-// The scenario then needs other evidence that its code still runs. This file looks for a successor: another place of the
-// same type, at which the trigger now comes, and which the run reaches only because of the preceding request.
+// The scenario then needs other evidence that its code still runs. This file looks for a successor: another place of
+// the same type, at which the trigger now comes, and which the run reaches only because of the preceding request.
 
 // withSuccessors returns a trial in which the triggers at places that no run has passed wait at their successors. It
 // stops at the first loss that it cannot repair.
