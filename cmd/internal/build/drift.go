@@ -73,12 +73,11 @@ func (p *Package) checkVersions(ctx context.Context, dir string, logf func(strin
 // refuseReplacement returns the error for a dependency that only the harness or only its server replaces so, or nil
 // if that is allowed.
 func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error {
-	name := filepath.Join(p.Module.Dir, "go.mod")
-	f, err := modfiles.Parse(name)
+	f, err := modfiles.Parse(filepath.Join(p.Module.Dir, "go.mod"))
 	if err != nil {
 		return err
 	}
-	at, advice := f.Module.Syntax.Start, "write "+d.Line
+	at, advice := f.Module.Syntax, "write "+d.Line
 	for _, r := range f.Replace {
 		if r.Old.Path != d.Path {
 			continue
@@ -86,13 +85,13 @@ func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error
 		if shipped.IsOnPurpose(r.Syntax) {
 			return nil
 		}
-		if at = r.Syntax.Start; d.Line == "" {
+		if at = r.Syntax; d.Line == "" {
 			advice = "delete this line"
 		}
 		advice += ", or end the line with // " + shipped.OnPurpose
 	}
-	return fmt.Errorf("%s:%d:%d: the harness builds %s from %s, but the go.mod of %s takes it from %s (%s)",
-		name, at.Line, at.LineRune, d.Path, d.Built, server.Path, d.Required, advice)
+	return fmt.Errorf("%s: the harness builds %s from %s, but the go.mod of %s takes it from %s (%s)",
+		modfiles.Position(f, at), d.Path, d.Built, server.Path, d.Required, advice)
 }
 
 // LogDrift repeats what the build of b has said about the versions of dependencies.

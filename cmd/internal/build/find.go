@@ -12,9 +12,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
@@ -108,8 +109,8 @@ func (p *Package) Scan() error {
 		p.Simulated = p.Simulated || isHarness(file)
 		p.noteImports(file)
 		p.rapid = p.rapid || imports(file, "pgregory.net/rapid")
-		for _, d := range file.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && isTarget(fn) {
+		for _, fn := range gocode.Funcs(file) {
+			if isTarget(fn) {
 				p.Targets = append(p.Targets, fn.Name.Name)
 			}
 		}
@@ -137,7 +138,7 @@ func (p *Package) findTargets() error {
 }
 
 func imports(file *ast.File, path string) bool {
-	return slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == strconv.Quote(path) })
+	return slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return gocode.ImportPath(i) == path })
 }
 
 func isTarget(fn *ast.FuncDecl) bool {
@@ -155,7 +156,7 @@ func (p *Package) Select(pattern string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("-run %s: %w", pattern, err)
 	}
-	match := slices.DeleteFunc(slices.Clone(p.Targets), func(name string) bool { return !re.MatchString(name) })
+	match := ordered.Filter(p.Targets, re.MatchString)
 	switch {
 	case len(match) == 1:
 		return match[0], nil

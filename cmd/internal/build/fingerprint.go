@@ -10,10 +10,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"sync"
 
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
@@ -53,7 +53,7 @@ func addedImports(l *golist.Listing, sidecars []string) (paths []string) {
 				continue // the rewriter reports it
 			}
 			for _, spec := range file.Imports {
-				path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+				path := gocode.ImportPath(spec)
 				isListed := slices.ContainsFunc(l.Packages, func(p *golist.Package) bool { return p.ImportPath == path })
 				if !isListed && path != "C" && path != module.Runtime {
 					paths = append(paths, path)

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
@@ -60,10 +61,10 @@ func (p *Package) Servers() []string {
 
 func (p *Package) noteImports(file *ast.File) {
 	for _, spec := range file.Imports {
-		path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+		path := gocode.ImportPath(spec)
 		first, _, _ := strings.Cut(path, "/")
 		isTool := strings.HasPrefix(path+"/", module.Runtime+"/")
-		if !isTool && (strings.Contains(first, ".") || strings.HasPrefix(path+"/", p.Module.Path+"/")) {
+		if !isTool && (strings.Contains(first, ".") || p.inOwnModule(path)) {
 			p.imports = append(p.imports, path)
 		}
 	}

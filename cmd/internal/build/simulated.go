@@ -3,7 +3,6 @@ package build
 import (
 	"context"
 	"go/ast"
-	"go/constant"
 	"go/token"
 	"go/types"
 	"slices"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -29,7 +29,7 @@ func (p *Package) Patterns() []string { return append([]string{"."}, p.RequiredP
 // findPrograms finds the calls of Program and Upgrade in the test files of one package. Those whose path is
 // not a constant fail when the harness runs.
 func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
-	harnesses := slices.DeleteFunc(slices.Clone(files), func(f *ast.File) bool { return !isHarness(f) })
+	harnesses := ordered.Filter(files, isHarness)
 	if len(harnesses) == 0 {
 		return
 	}
@@ -38,8 +38,8 @@ func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
 	_, _ = (&types.Config{Error: func(error) {}}).Check("", fset, files, info)
 	for _, file := range harnesses {
 		for call := range gocode.Nodes[*ast.CallExpr](file) {
-			if path := programOf(call, info); path != "" && !slices.Contains(p.Programs, path) {
-				p.Programs = append(p.Programs, path)
+			if path := programOf(call, info); path != "" {
+				p.Programs = ordered.Add(p.Programs, path)
 			}
 		}
 	}
@@ -72,21 +72,16 @@ func programOf(call *ast.CallExpr, info *types.Info) string {
 	if !isMethod || len(call.Args) < 2 || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" {
 		return ""
 	}
-	if value := info.Types[call.Args[1]].Value; value != nil && value.Kind() == constant.String {
-		// A client may have a method Upgrade too, whose argument is no path.
-		if path := constant.StringVal(value); method.Sel.Name == "Program" || strings.Contains(path, "/") {
-			return path
-		}
+	// A client may have a method Upgrade too, whose argument is no path.
+	if path := gocode.ConstantString(info, call.Args[1]); path != "" && (method.Sel.Name == "Program" || strings.Contains(path, "/")) {
+		return path
 	}
 	return stringOf(call.Args[1])
 }
 
 // OwnPrograms returns the Programs in the main module, which are instrumented.
-func (p *Package) OwnPrograms() (own []string) {
-	for _, path := range p.RequiredPrograms() {
-		if strings.HasPrefix(path+"/", p.Module.Path+"/") {
-			own = append(own, path)
-		}
-	}
-	return own
+func (p *Package) OwnPrograms() []string { return ordered.Filter(p.RequiredPrograms(), p.inOwnModule) }
+
+func (p *Package) inOwnModule(importPath string) bool {
+	return strings.HasPrefix(importPath+"/", p.Module.Path+"/")
 }

@@ -1,6 +1,6 @@
 // Package campaign runs a search in many processes, and keeps what they find in a directory. It calls such a search a
-// campaign, and the instrumented test binary the target. [Run] prepares the campaign (prepare.go), and then one goroutine
-// receives the events of all others until the search is over (search.go).
+// campaign, and the instrumented test binary the target. [Run] prepares the campaign (prepare.go), and then one
+// goroutine receives the events of all others until the search is over (search.go).
 //
 // # The way of a failure
 //
@@ -37,12 +37,13 @@
 // # Runs that wait to be examined
 //
 // With [Config.KeepGoing] or [Config.Known], workers report every failing run. These runs wait in a queue, behind the
-// first failures of other keys. The queue holds up to 64 runs of each key. In a search that is bounded by runs, it takes
-// the first 128, and 64 more each time that the number of failing runs doubles. The shortest run is examined first.
+// first failures of other keys. The queue holds up to 64 runs of each key. In a search that is bounded by runs, it
+// takes the first 128, and 64 more each time that the number of failing runs doubles. The shortest run is examined
+// first.
 //
-// A search that has no failure yet cannot pass unless it examines every run that may have a known cause. Its workers wait
-// while more such runs are queued than there are workers, but only as long as examining has not used up its share of the
-// CPU time (package refine). The runs that are left at the end are set aside as not examined.
+// A search that has no failure yet cannot pass unless it examines every run that may have a known cause. Its workers
+// wait while more such runs are queued than there are workers, but only as long as examining has not used up its share
+// of the CPU time (package refine). The runs that are left at the end are set aside as not examined.
 //
 // # AFL++
 //

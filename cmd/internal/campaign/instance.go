@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
-	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -150,8 +150,8 @@ func (i *instance) launch() (*aflProcess, error) {
 	p.cmd.Dir = i.Target.Dir
 	p.cmd.Env = setup.Env(append(os.Environ(), i.Target.Env...))
 	p.cmd.Stdout, p.cmd.Stderr = &p.output, &p.output
-	p.cmd.SysProcAttr = process.Attributes(syscall.SIGTERM) // so that it releases its shared memory and ends its target
-	p.cmd.WaitDelay = process.Grace                         // for processes that it started
+	p.cmd.SysProcAttr = posix.Child(syscall.SIGTERM) // so that it releases its shared memory and ends its target
+	p.cmd.WaitDelay = process.Grace                  // for processes that it started
 	if err := p.cmd.Start(); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot start afl-fuzz: %w", err), p.tally.Close())
 	}
@@ -201,7 +201,7 @@ func prepareInstance(dir, version string) (goesOn bool, err error) {
 func rotate(dir string) error {
 	files, err := os.ReadDir(dir)
 	if len(files) == 0 {
-		return folder.IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	for n := 0; ; n++ {
 		to := fmt.Sprintf("%s.%d", dir, n)

@@ -81,15 +81,16 @@ func (s *search) addRepeat(j triage.Suspect) {
 		return
 	}
 	j.Parsed = engine.Parse(j.Input, s.desc)
-	j.Size, _ = folder.Size(j.Parsed, s.desc)
+	j.Size = repro.Harness{Description: s.desc}.Size(j.Parsed)
 	s.jobs.add(j)
 }
 
-// mostNovel bounds the runs that are examined only because of their messages, which may have data that looks like words.
+// mostNovel bounds the runs that are examined only because of their messages, which may have data that looks like
+// words.
 const mostNovel = 16
 
-// isNovel reports whether a run is the first with its key and the words of its message, and in a stall with the kinds of
-// message that repeat. Such a run is the likeliest to have another bug, so it is examined whatever that costs.
+// isNovel reports whether a run is the first with its key and the words of its message, and in a stall with the kinds
+// of message that repeat. Such a run is the likeliest to have another bug, so it is examined whatever that costs.
 func (q *jobs) isNovel(o wire.Outcome) bool {
 	var repeating []string
 	if o.Facts != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -34,7 +35,7 @@ func openPending(c *Config, unconfirmed []*folder.Failure) (*pending, error) {
 	f := c.Folder
 	p := &pending{folder: f, config: c, records: unconfirmed, seen: make(seenFiles), judged: make(map[string]bool)}
 	names, err := os.ReadFile(f.JudgedFile())
-	if err := folder.IgnoreMissing(err); err != nil {
+	if err := wholefile.IgnoreMissing(err); err != nil {
 		return nil, err
 	}
 	for name := range strings.FieldsSeq(string(names)) {
@@ -46,7 +47,7 @@ func openPending(c *Config, unconfirmed []*folder.Failure) (*pending, error) {
 			p.aside = append(p.aside, e.Name())
 		}
 	}
-	return p, folder.IgnoreMissing(err)
+	return p, wholefile.IgnoreMissing(err)
 }
 
 func (p *pending) close() error {

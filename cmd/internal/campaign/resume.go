@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -18,7 +19,7 @@ func (s *search) resumeKept(ctx context.Context) error {
 	defer s.triage.Runner.Fresh()
 	entries, err := os.ReadDir(s.Folder.KeptDir())
 	if err != nil {
-		return folder.IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	for _, e := range entries {
 		f, err := folder.LoadFailure(filepath.Join(s.Folder.KeptDir(), e.Name()))

@@ -143,7 +143,7 @@ func (t *tally) progress() progress.Progress {
 
 		Runs: all.Execs, PerSec: t.rate(all.Execs), Events: all.Events, Checked: all.Checked, Equal: all.Equal,
 		Known: all.Known, Gaps: all.Gaps, Costly: all.Costly, Steps: all.Steps, IdleSteps: all.IdleSteps,
-		Withdrawn: all.Withdrawn, LeftOut: all.LeftOut, Unsimulated: all.Unsimulated, Hazards: all.Hazards, Channels: all.Channels,
+		LeftOut: all.LeftOut, Unsimulated: all.Unsimulated, Hazards: all.Hazards, Channels: all.Channels,
 		Best: t.best(all.Best), Skipped: t.skipped(all.Skipped), Steering: all.Steering,
 		Workloads: all.Workloads.Plus(nil), // that sorts and bounds its lists
 	}

@@ -49,7 +49,7 @@ func (b *Binary) command(ctx context.Context, args, env []string, out *os.File) 
 	cmd.Stdout, cmd.Stderr = out, out
 	// What a shell has left open would change the numbers of the test's files.
 	cmd.ExtraFiles = make([]*os.File, abi.ForkSocket-3)
-	cmd.SysProcAttr = attributes()
+	cmd.SysProcAttr = posix.Child(syscall.SIGKILL)
 	return cmd
 }
 

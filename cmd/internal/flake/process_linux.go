@@ -9,12 +9,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// attributes puts a test into a process group of its own, and lets it die with
-// this process.
-func attributes() *syscall.SysProcAttr {
-	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
-}
-
 // tagProcess gives a process a random number as its limit on resident memory, which Linux
 // ignores and all descendants inherit. It returns the number, or 0 if the process is gone or
 // has a lower hard limit.

@@ -2,15 +2,7 @@
 
 package flake
 
-import (
-	"os"
-	"syscall"
-
-	"github.com/ijongo/ijongo/internal/base/posix"
-)
-
-// attributes puts a test into a process group of its own.
-func attributes() *syscall.SysProcAttr { return posix.OwnGroup() }
+import "os"
 
 // tagProcess and killTagged do nothing: only the process group of a test is killed.
 func tagProcess(int) uint64 { return 0 }

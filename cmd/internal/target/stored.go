@@ -2,9 +2,7 @@ package target
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -23,11 +22,8 @@ var defaults = folder.Info{Timeout: process.DefaultTimeout, MemLimit: process.De
 // openCampaign returns the target of the campaign in an absolute directory, or nil if there is none.
 func (s Source) openCampaign(ctx context.Context, dir string) (*Target, error) {
 	info, err := folder.ReadInfo(dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
 	if err != nil {
-		return nil, err
+		return nil, wholefile.IgnoreMissing(err)
 	}
 	if err := checkStored(dir, info); err != nil {
 		return nil, err

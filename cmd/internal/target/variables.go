@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -118,8 +119,8 @@ func isSet(name string) bool {
 func (t *Target) passedVariables() []string {
 	read, _ := t.clusterVariables() // RecordVariables reports the error, and without the directory no process starts
 	withheld := t.withheldVariables()
-	passed := slices.DeleteFunc(slices.Clone(read), func(name string) bool {
-		return !isSet(name) || describesHost(name) || slices.Contains(withheld, name)
+	passed := ordered.Filter(read, func(name string) bool {
+		return isSet(name) && !describesHost(name) && !slices.Contains(withheld, name)
 	})
 	for _, v := range t.Info.Env {
 		passed = append(passed, untrusted.VariableName(v))

@@ -111,3 +111,11 @@ func write(name string, content io.Reader, perm fs.FileMode) error {
 	}
 	return nil
 }
+
+// IgnoreMissing returns err, or nil if it says that a file does not exist.
+func IgnoreMissing(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}

@@ -9,6 +9,15 @@ import (
 // ForbiddenCheck is the check that fails when a machine prints a line that the harness has forbidden.
 const ForbiddenCheck = "no machine prints a forbidden line"
 
+// The stock checks of nodes that the command treats specially. Scenarios expect these names, so they cannot change.
+const (
+	SameDecisionCheck = "all nodes decide the same"
+	DurableCheck      = "no decision is lost"
+	ProgressCheck     = "every member makes progress"
+	AnsweredCheck     = "requests are answered"
+	ConvergedCheck    = "all replicas converge"
+)
+
 // AgreeCheck is the check that fails when nodes pass different values to Env.Agree.
 const AgreeCheck = "all nodes agree"
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Need says which annotations a failure has needed.
@@ -59,7 +60,7 @@ func (n Need) needsState(state string) (needed bool, why string) {
 	if n.Untested != "" {
 		return false, "a failure waits for it, but may not need to"
 	}
-	tests := slices.DeleteFunc(slices.Clone(n.Triggers), func(t repro.TriggerTest) bool { return t.State != state })
+	tests := ordered.Filter(n.Triggers, func(t repro.TriggerTest) bool { return t.State == state })
 	mayBeNeeded := func(t repro.TriggerTest) bool { return !t.Needless() }
 	switch {
 	case len(tests) == 0: // a cluster's triggers are not tested, but shrinking has failed to remove this one

@@ -61,7 +61,8 @@ func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
 	return unproven, "it was visited, but has had no " + s.Strike() + " yet"
 }
 
-// dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of nodes.
+// dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of
+// nodes.
 func (w *Why) dropNamesakes() {
 	var rows []Yield
 	for _, y := range w.Yields {

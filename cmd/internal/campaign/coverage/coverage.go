@@ -151,6 +151,7 @@ func (v *Coverage) share() error {
 // open reports whether the bin has no first input of this program.
 func (v *Coverage) open(bin int) bool { return v.bins[bin].First == "" || v.past.stale[bin] }
 
+// Close releases the shared memory.
 func (v *Coverage) Close() error {
 	if v.shared == nil {
 		return nil

@@ -2,8 +2,6 @@ package coverage
 
 import (
 	"context"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/delta"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -40,7 +39,7 @@ func (v *Coverage) ShortenDifferences(ctx context.Context, r *process.Runner) er
 	defer r.Fresh()
 	for _, bin := range bins {
 		err := v.shorten(ctx, r, bin, runs/len(bins))
-		if err != nil && ctx.Err() == nil && !errors.Is(err, fs.ErrNotExist) {
+		if wholefile.IgnoreMissing(err) != nil && ctx.Err() == nil {
 			return err // in the other cases the long input stays
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// Evaluations returns which checks this search has evaluated. Hits of earlier searches do not count, since their code may have been
-// different.
+// Evaluations returns which checks this search has evaluated. Hits of earlier searches do not count, since their code
+// may have been different.
 func (v *Coverage) Evaluations() progress.Evaluations {
 	// The points of a covergroup are sampled together, and its crosses and transitions may have no bin for a sample.
 	type unit struct{ pkg, group, key string }

@@ -4,8 +4,8 @@
 //
 // # Keys of crashes
 //
-// The key of a crash is its kind and the user's topmost function on the stack. If a machine exits, the key is its
-// last log message above the level INFO, without numbers, addresses and machine names. If code in the worker panics or calls
-// log.Fatal, the key is the innermost call outside the standard library, loggers, and helpers such as must. Its
-// other exits are known only by their status.
+// The key of a crash is its kind and the user's topmost function on the stack. If a machine exits, the key is its last
+// log message above the level INFO, without numbers, addresses and machine names. If code in the worker panics or calls
+// log.Fatal, the key is the innermost call outside the standard library, loggers, and helpers such as must. Its other
+// exits are known only by their status.
 package death

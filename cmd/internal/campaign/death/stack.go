@@ -21,6 +21,7 @@ var notUsers = []string{
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course.", "github.com/ijongo/ijongo/runtime/internal/common/deep.",
 }
 
+// UserFrame returns the first function of the user on the first stack of a report, with its position, or "".
 func UserFrame(report string) string {
 	stacks := crash.Stacks(report)
 	if len(stacks) == 0 {

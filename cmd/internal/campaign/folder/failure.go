@@ -93,7 +93,8 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	// Parsed is the text Scenario, or nil if there is none that can be read. All its users share it, so change only a clone.
+	// Parsed is the text Scenario, or nil if there is none that can be read. All its users share it, so change only a
+	// clone.
 	Parsed    *scenario.Scenario `json:"-"`
 	malformed error              // why it cannot be read
 
@@ -117,6 +118,7 @@ func (f *Failure) Reword(text string) {
 	}
 }
 
+// InputPath returns the file of the input of a saved failure.
 func (f *Failure) InputPath() string { return filepath.Join(f.Dir, inputFile) }
 
 // Rate returns how often the failure happens again: "12 of 20".

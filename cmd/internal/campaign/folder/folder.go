@@ -3,7 +3,6 @@ package folder
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
@@ -106,6 +106,8 @@ func (f *Folder) PlainBinary() string { return filepath.Join(f.Build(), "plain.t
 // Home returns the directory of everything that the campaign does not share.
 func (f *Folder) Home() string { return filepath.Join(f.Dir, f.Name) }
 
+// The next methods return places in the directory. The comment of the package says what each holds.
+
 func (f *Folder) inbox() string        { return filepath.Join(f.Dir, inboxDir) }
 func (f *Folder) FailuresDir() string  { return filepath.Join(f.Dir, "failures") }
 func (f *Folder) KeptDir() string      { return filepath.Join(f.Dir, keptDir) }
@@ -114,12 +116,12 @@ func (f *Folder) StatsFile() string    { return filepath.Join(f.Home(), statsFil
 func (f *Folder) JudgedFile() string   { return filepath.Join(f.Home(), "judged") }
 func (f *Folder) CoverageFile() string { return filepath.Join(f.Home(), cover.FileName) }
 
-// FirstInputsDir returns the directory with the first input of each bin, and covering the
+// FirstInputsDir returns the directory with the first input of each bin, and CoveringFile the
 // list of what each input covers.
 func (f *Folder) FirstInputsDir() string { return filepath.Join(f.Home(), "coverage", "inputs") }
 func (f *Folder) CoveringFile() string   { return filepath.Join(f.Home(), cover.InputsName) }
 
-// AFLDir returns the directory for the needs of instances of AFL++, and aflSeeds the
+// AFLDir returns the directory for the needs of instances of AFL++, and AFLSeedsDir the
 // folder with the inputs from which new instances start.
 func (f *Folder) AFLDir() string      { return filepath.Join(f.Home(), ".afl") }
 func (f *Folder) AFLSeedsDir() string { return filepath.Join(f.AFLDir(), "in") }
@@ -133,7 +135,7 @@ func (f *Folder) take() (err error) {
 // claim checks that the directory belongs to the target, and removes temporary files.
 func (f *Folder) claim() error {
 	old, err := ReadInfo(f.Dir)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if wholefile.IgnoreMissing(err) != nil {
 		return err
 	}
 	if old != nil && (old.Target != f.Info.Target || old.Package != f.Info.Package) {
@@ -150,7 +152,7 @@ const stale = time.Hour
 // sweep removes the temporary files of killed campaigns.
 func (f *Folder) sweep() error {
 	for _, shared := range []string{f.Dir, f.SuspectsDir()} {
-		if err := corpus.Sweep(shared, stale); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := corpus.Sweep(shared, stale); wholefile.IgnoreMissing(err) != nil {
 			return err
 		}
 	}
@@ -162,5 +164,5 @@ func (f *Folder) sweep() error {
 
 // Close removes what only this search has needed, and releases the lock.
 func (f *Folder) Close() error {
-	return errors.Join(IgnoreMissing(os.Remove(f.PlainBinary())), f.lock.Close())
+	return errors.Join(wholefile.IgnoreMissing(os.Remove(f.PlainBinary())), f.lock.Close())
 }

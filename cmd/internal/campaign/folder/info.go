@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/internal/migrate"
 )
 
@@ -58,7 +59,7 @@ func (i Info) Moved(dir string) Info {
 		if file == "" || !filepath.IsAbs(file) {
 			return file
 		}
-		return absolute(dir, Relative(i.Dir, file))
+		return modfiles.Resolve(dir, Relative(i.Dir, file))
 	}
 	moved := i
 	moved.Dir, moved.Dictionary, moved.Annotations = dir, move(i.Dictionary), nil
@@ -99,7 +100,7 @@ func (f *Folder) WriteInfo() error {
 func (f *Folder) keepOldInfo() error {
 	old, err := ReadInfo(f.Dir)
 	if err != nil || old.Format == Format {
-		return IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	path := filepath.Join(f.Dir, infoFile)
 	return copyFile(fmt.Sprintf("%s.format%d", path, old.Format), path)
@@ -126,6 +127,7 @@ type BuildFlags struct {
 	Race        bool     `json:",omitempty"`
 }
 
+// BuildFlags returns those of i, with paths relative to pkgDir, the directory of its package.
 func (i *Info) BuildFlags(pkgDir string) *BuildFlags {
 	b := &BuildFlags{nil, relativePatterns(pkgDir, i.Instrument), i.Skip, i.Tags, i.With, i.Race}
 	for _, sidecar := range i.Annotations {
@@ -138,7 +140,7 @@ func (i *Info) BuildFlags(pkgDir string) *BuildFlags {
 func (i *Info) UseBuildFlags(b *BuildFlags, pkgDir string) {
 	i.With, i.Instrument, i.Skip, i.Tags, i.Race, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, b.Race, nil
 	for _, sidecar := range b.Annotations {
-		i.Annotations = append(i.Annotations, absolute(pkgDir, sidecar))
+		i.Annotations = append(i.Annotations, modfiles.Resolve(pkgDir, sidecar))
 	}
 }
 
@@ -159,11 +161,4 @@ func relativePatterns(dir, list string) string {
 		}
 	}
 	return strings.Join(patterns, ",")
-}
-
-func absolute(dir, path string) string {
-	if filepath.IsAbs(path) {
-		return path
-	}
-	return filepath.Join(dir, filepath.FromSlash(path))
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -90,7 +91,7 @@ func LoadFailures(dir string) ([]*Failure, error) {
 func loadFailures(dir string) (all []*Failure, incomplete []*Damage, err error) {
 	entries, err := os.ReadDir(filepath.Join(dir, "failures"))
 	if err != nil {
-		return nil, nil, IgnoreMissing(err) // git and many archives drop empty directories
+		return nil, nil, wholefile.IgnoreMissing(err) // git and many archives drop empty directories
 	}
 	for _, e := range entries {
 		if e.Type().IsRegular() {
@@ -198,7 +199,7 @@ func CheckInput(path string, data []byte) error {
 	switch f, err := LoadFailure(dir); {
 	case err == nil && f.damaged(name) != nil:
 		return f.damaged(name)
-	case IgnoreMissing(err) != nil:
+	case wholefile.IgnoreMissing(err) != nil:
 		return err
 	}
 	up := filepath.Dir(dir)

@@ -65,7 +65,7 @@ func (f *Folder) mergeInputs(from string, m *Merged) error {
 	}
 	bad, err := in.addAll(filepath.Join(from, inboxDir))
 	m.Inputs, m.Bad = in.added, append(m.Bad, bad...)
-	return IgnoreMissing(err)
+	return wholefile.IgnoreMissing(err)
 }
 
 func (f *Folder) mergeFailures(from string, m *Merged) error {
@@ -142,7 +142,7 @@ func (f *Folder) copyCovering(home string, p *cover.Profile) error {
 		return nil // a killed campaign of another program left it; the next campaign writes a new one
 	}
 	if err != nil {
-		return IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	if err := os.MkdirAll(filepath.Dir(f.CoveringFile()), 0o755); err != nil {
 		return err
@@ -155,7 +155,7 @@ func (f *Folder) copyCovering(home string, p *cover.Profile) error {
 func copyFiles(to, from, last string) error {
 	entries, err := os.ReadDir(from)
 	if err != nil {
-		return IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	if err := os.MkdirAll(to, 0o755); err != nil {
 		return err
@@ -175,11 +175,4 @@ func copyFiles(to, from, last string) error {
 }
 
 // copyFile copies a file, if it exists.
-func copyFile(to, from string) error { return IgnoreMissing(wholefile.Copy(to, from, 0o644)) }
-
-func IgnoreMissing(err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
-}
+func copyFile(to, from string) error { return wholefile.IgnoreMissing(wholefile.Copy(to, from, 0o644)) }

@@ -14,7 +14,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A failure is written again as it shrinks, and when a later search finds it. The user may have edited its files by then.
+// A failure is written again as it shrinks, and when a later search finds it. The user may have edited its files by
+// then.
 
 // writeBeside writes data to base+ext, and returns the name of the file. If that has content for which isOwn is false,
 // it takes base-2+ext, and so on.
@@ -38,7 +39,7 @@ func (r *failureRecord) keepEditedScenario(dir string) error {
 	written, isListed := r.Files[scenarioFile]
 	text, err := os.ReadFile(filepath.Join(dir, scenarioFile))
 	if err != nil || !isListed || digestOf(text) == written {
-		return IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	_, err = writeBeside(filepath.Join(dir, "edited"), judge.ScenarioExt, text, func([]byte) bool { return false })
 	return err

@@ -125,7 +125,7 @@ func (f *Failure) Settle(result rules.Result) error {
 	}
 	r, _, err := readRecord(f.Dir)
 	if err != nil {
-		return IgnoreMissing(err) // the user has removed it meanwhile
+		return wholefile.IgnoreMissing(err) // the user has removed it meanwhile
 	}
 	r.Fixed = f.Fixed
 	r.Inapplicable = f.Inapplicable

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -66,7 +67,7 @@ func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	b := s.Build
 	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date, Env: b.Env, Unset: b.Unset}
 	if revision.IsPatch(b.Changed) {
-		i.Changed = absolute(pkgDir, b.Changed)
+		i.Changed = modfiles.Resolve(pkgDir, b.Changed)
 	}
 	i.UseBuildFlags(&BuildFlags{b.Annotations, b.Instrument, b.Skip, b.Tags, b.With, b.Race}, pkgDir)
 }

@@ -60,6 +60,7 @@ type Start struct {
 	Goal     string `json:",omitempty"`
 }
 
+// AppendTo writes the line in the current format.
 func (l Line) AppendTo(w io.Writer) error {
 	l.Format = statsFormat
 	return json.NewEncoder(w).Encode(l)

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
@@ -150,7 +151,7 @@ func (s *Status) load(home string) (err error) {
 	for _, l := range rows {
 		s.add(l)
 	}
-	return IgnoreMissing(err)
+	return wholefile.IgnoreMissing(err)
 }
 
 func (s *Status) add(l Line) {
@@ -187,7 +188,7 @@ func (s *Status) over() {
 func held(path string) (bool, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return false, IgnoreMissing(err)
+		return false, wholefile.IgnoreMissing(err)
 	}
 	defer f.Close() // which releases the lock
 	err = posix.Flock(f, posix.Shared|posix.NoWait)

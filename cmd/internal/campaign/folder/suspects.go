@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
@@ -76,5 +77,5 @@ func (f *Folder) Restore(input []byte) error {
 
 // ClearSuspect removes an input from suspects/.
 func (f *Folder) ClearSuspect(input []byte) error {
-	return IgnoreMissing(os.Remove(filepath.Join(f.SuspectsDir(), corpus.Name(input))))
+	return wholefile.IgnoreMissing(os.Remove(filepath.Join(f.SuspectsDir(), corpus.Name(input))))
 }

@@ -20,6 +20,7 @@ type Meter struct {
 	own    time.Duration            // what this process had used when the campaign began
 }
 
+// New returns a meter. What this process has used so far does not count.
 func New() *Meter {
 	own, _ := worktime.CPU(os.Getpid())
 	return &Meter{tasks: map[string]time.Duration{}, dear: map[string]*wire.Outcome{}, own: own}
@@ -32,6 +33,7 @@ func WithTask(ctx context.Context, task string) context.Context {
 	return context.WithValue(ctx, taskKey{}, task)
 }
 
+// TaskOf returns the task that [WithTask] has given to ctx, or else [wire.Remainder].
 func TaskOf(ctx context.Context) string {
 	if task, ok := ctx.Value(taskKey{}).(string); ok {
 		return task

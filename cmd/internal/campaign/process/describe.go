@@ -24,7 +24,8 @@ func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Des
 	return t.DescribeWithout(ctx, timeout, "")
 }
 
-// DescribeWithout is [Describe] for a search without some mutators and rules. A cluster refuses names that it does not know.
+// DescribeWithout is [Describe] for a search without some mutators and rules. A cluster refuses names that it does not
+// know.
 func (t Target) DescribeWithout(ctx context.Context, timeout time.Duration, without string) (d *wire.Description, err error) {
 	for range MaxIdleDeaths {
 		d, err = t.describeOnce(ctx, timeout, without)

@@ -136,7 +136,7 @@ func (p *process) start(config wire.Config, counters *os.File) error {
 	if counters != nil {
 		p.cmd.ExtraFiles = append(p.cmd.ExtraFiles, counters) // wire.CovFD
 	}
-	p.cmd.SysProcAttr = Attributes(syscall.SIGKILL)
+	p.cmd.SysProcAttr = posix.Child(syscall.SIGKILL)
 	if err = cmp.Or(outputErr, messageErr, requestErr); err == nil {
 		err = p.cmd.Start()
 	}

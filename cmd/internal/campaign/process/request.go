@@ -39,10 +39,12 @@ func Debug(ctx context.Context, t Target, input []byte, stop wire.Stop, stopped 
 	return r.Do(ctx, wire.Request{Input: input, Stop: &stop})
 }
 
+// Harness returns r as the packages of cmd/internal/failure take it. d describes its target.
 func (r *Runner) Harness(d *wire.Description) repro.Harness {
 	return repro.Harness{Runner: r, Description: d, Executable: r.target.Binary}
 }
 
+// Failure returns a failing input in that harness.
 func (r *Runner) Failure(in repro.Input, d *wire.Description) engine.Failure {
 	return engine.FailureOf(r.Harness(d), in)
 }

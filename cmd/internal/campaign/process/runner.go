@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/death"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
@@ -203,9 +204,9 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 
 // Withhold keeps the variables that a failure was recorded without from the next runs, until restore is called.
 func (r *Runner) Withhold(names []string) (restore func()) {
-	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+	names = ordered.Filter(names, func(name string) bool {
 		_, isSet := os.LookupEnv(name)
-		return !isSet || untrusted.ConfiguresTools(name)
+		return isSet && !untrusted.ConfiguresTools(name)
 	})
 	if len(names) == 0 {
 		return func() {}

@@ -127,7 +127,7 @@ func (t Target) RunTest(ctx context.Context, test string, timeout time.Duration)
 	cmd.Dir = t.Dir
 	cmd.Env = t.environ(cmd.Environ())
 	cmd.Stdout, cmd.Stderr = &out, &out
-	cmd.SysProcAttr = Attributes(syscall.SIGKILL)
+	cmd.SysProcAttr = posix.Child(syscall.SIGKILL)
 	cmd.WaitDelay = Grace
 	if err := cmd.Start(); err != nil {
 		return "", false, err

@@ -45,22 +45,21 @@ type Progress struct {
 	Restarts    int            // of processes that died
 	Renewed     int            `json:",omitempty"` // processes that were replaced because they held too much memory
 	Failures    int
-	Known       uint64          `json:",omitempty"`        // runs whose failure does not count
-	Costly      uint64          `json:",omitempty"`        // runs that did many times the usual work
-	Steps       uint64          `json:",omitempty"`        // of a cluster's scenarios that the search has drawn
-	IdleSteps   uint64          `json:",omitempty"`        // those that had no effect, but for windows
-	Withdrawn   string          `json:"Excused,omitempty"` // the first failure that did not count because of an outage
-	LeftOut     string          `json:",omitempty"`        // why the first stored scenario that was not run was not
-	Unsimulated string          `json:",omitempty"`        // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
-	Confirming  string          `json:",omitempty"`        // the failing run that is being confirmed, such as "run 2"
-	Shrinking   string          `json:",omitempty"`        // how far the shrinking of a failure has got, in words
-	Ascribed    []Ascription    `json:",omitempty"`        // failing runs of a cluster that have the cause of a failure or known scenario
-	Unexamined  uint64          `json:",omitempty"`        // those whose cause has not been found
-	Aside       []Aside         `json:",omitempty"`        // failing runs that are no failures, nor ascribed to one
-	AFL         *Instances      `json:",omitempty"`        // if afl-fuzz searches; Edges are then bytes of its map
-	Steering    *wire.Steering  `json:",omitempty"`        // of a simulated cluster, or of nodes
-	Workloads   *wire.Workloads `json:",omitempty"`        // its operations, and its runs that were not decided
-	Account     *wire.Account   `json:",omitempty"`        // what it has tested, and where the CPU time has gone; nil if afl-fuzz searches
+	Known       uint64          `json:",omitempty"` // runs whose failure does not count
+	Costly      uint64          `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64          `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64          `json:",omitempty"` // those that had no effect, but for windows
+	LeftOut     string          `json:",omitempty"` // why the first stored scenario that was not run was not
+	Unsimulated string          `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
+	Confirming  string          `json:",omitempty"` // the failing run that is being confirmed, such as "run 2"
+	Shrinking   string          `json:",omitempty"` // how far the shrinking of a failure has got, in words
+	Ascribed    []Ascription    `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
+	Unexamined  uint64          `json:",omitempty"` // those whose cause has not been found
+	Aside       []Aside         `json:",omitempty"` // failing runs that are no failures, nor ascribed to one
+	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
+	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster, or of nodes
+	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
+	Account     *wire.Account   `json:",omitempty"` // what it has tested, and where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find
 
 	// Crosses has the totals of each automatic cross, with what earlier campaigns in the directory have hit.

@@ -11,6 +11,7 @@ import (
 // sweepLists are the automatic crosses whose bins are the cases of the sweep.
 var sweepLists = []string{"changes", "places", "gaps", "timers"}
 
+// IsSweepList reports whether the bins of an automatic cross are cases of the sweep.
 func IsSweepList(c cover.Cross) bool { return slices.Contains(sweepLists, c.Name) }
 
 // A Sweep says how far the search of a cluster is with the cases that it tries once each. A case is done when it has

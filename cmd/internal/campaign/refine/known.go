@@ -13,15 +13,15 @@ import (
 )
 
 // recoveryChecks are those of package nodes that a system is expected to fail once a known bug has stalled or split it.
-var recoveryChecks = []string{"every member makes progress", "requests are answered", "no decision is lost", "all replicas converge"}
+var recoveryChecks = []string{wire.ProgressCheck, wire.AnsweredCheck, wire.DurableCheck, wire.ConvergedCheck}
 
 // stallsOrSplits reports whether a failure leaves the nodes in a state from which they cannot be expected to recover.
 func stallsOrSplits(o *wire.Outcome) bool {
-	return o.Facts != nil && o.Facts.Stalled || o.Oracle == "all nodes decide the same"
+	return o.Facts != nil && o.Facts.Stalled || o.Oracle == wire.SameDecisionCheck
 }
 
-// goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot, because
-// it does not know the cause.
+// goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot,
+// because it does not know the cause.
 func (r *Refiner) goPast(ctx context.Context, known triage.Suspect) error {
 	o, err := r.past.Run(ctx, known.Input, false)
 	switch {

@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// examiningPortion is the CPU time for examining, as a portion of that of the search. The rest of the search's half is for
-// the study of the known scenarios, and for a job that has begun.
+// examiningPortion is the CPU time for examining, as a portion of that of the search. The rest of the search's half is
+// for the study of the known scenarios, and for a job that has begun.
 const examiningPortion portion = 0.75
 
 // leastByRuns multiplies the least time for examining in a search that is bounded by runs. Such a search may take only

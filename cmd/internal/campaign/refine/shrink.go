@@ -23,7 +23,8 @@ import (
 )
 
 // optional returns the context for repeating a shrunk failure, in the copy or in a plain build. If the failure is a
-// scenario, the repetition stops with the shrinking: an unfinished scenario may be long, and ijongo test judges it anyway.
+// scenario, the repetition stops with the shrinking: an unfinished scenario may be long, and ijongo test judges it
+// anyway.
 func (r *Refiner) optional(ctx, limited context.Context) context.Context {
 	if r.Kind.Scenarios {
 		return limited
@@ -34,6 +35,7 @@ func (r *Refiner) optional(ctx, limited context.Context) context.Context {
 // A refinement is a failure while it is shrunk and studied.
 type refinement struct {
 	*folder.Failure
+	found   folder.Failure // as it was before shrinking
 	lab     *lab.Lab
 	avoid   []*cause.Cause  // the causes that shrinking must not lead to
 	reaches *trait.Sighting // the code that shrinking must not lose, or nil
@@ -90,7 +92,7 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	} else {
 		r.setStatus(shrink.Status{Size: f.Size, Doing: "starting"})
 	}
-	found := *f
+	w.found = *f
 	for _, stage := range []struct {
 		ctx  context.Context
 		do   func(context.Context, refinement) error
@@ -98,8 +100,8 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	}{
 		{shrinking, r.shrink, asFound || f.Shrunk},
 		{ctx, r.dropUntaken, !r.Kind.Servers},
-		{r.optional(ctx, limited), func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.Kind.Costly},
-		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
+		{r.optional(ctx, limited), r.rateShrunk, r.Kind.Costly},
+		{ctx, r.verify, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},
 	} {
@@ -114,8 +116,8 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	}
 	w.lab.Same = f.Counting(r.Counts(f)) // shrinking may have changed the message
 	f.Unfinished = f.Unfinished || asFound && f.Shrinks()
-	if f.FirstMessage == "" && f.Fault == wire.Violated && folder.Reworded(f.Key, found.Text, f.Text) {
-		f.FirstMessage = symptom.FirstLine(f.Key, found.Text)
+	if f.FirstMessage == "" && f.Fault == wire.Violated && folder.Reworded(f.Key, w.found.Text, f.Text) {
+		f.FirstMessage = symptom.FirstLine(f.Key, w.found.Text)
 	}
 	if err := r.saveMeanwhile(f); err != nil || !r.studies(f) {
 		return nil, err
@@ -205,8 +207,8 @@ func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
 
 // rateShrunk gives a failure the rate of its shrunk input. If that input never fails in a new process, the
 // failure stays as it was found.
-func (r *Refiner) rateShrunk(ctx context.Context, f, found *folder.Failure) error {
-	if bytes.Equal(f.Input, found.Input) {
+func (r *Refiner) rateShrunk(ctx context.Context, f refinement) error {
+	if bytes.Equal(f.Input, f.found.Input) {
 		return nil
 	}
 	r.runner.Fresh()
@@ -218,21 +220,21 @@ func (r *Refiner) rateShrunk(ctx context.Context, f, found *folder.Failure) erro
 	f.Runs = rate.Runs
 	if rate.Hits == 0 {
 		r.Logf("the shrunk input of %q does not fail in a new process; it stays as it was found", f.Key)
-		*f = *found
+		*f.Failure = f.found
 	}
 	return nil
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:
 // if it does not fail from the start, the failure stays as it was found.
-func (r *Refiner) verify(ctx context.Context, f, found *folder.Failure) error {
-	fails, err := r.trace(ctx, f)
+func (r *Refiner) verify(ctx context.Context, f refinement) error {
+	fails, err := r.trace(ctx, f.Failure)
 	if fails || err != nil || !f.Steps || f.Flaky() || !f.Shrinks() {
 		return err
 	}
 	r.Logf("the shrunk scenario of %q does not fail from the start; it stays as it was found", f.Key)
-	*f = *found
-	_, err = r.trace(ctx, f)
+	*f.Failure = f.found
+	_, err = r.trace(ctx, f.Failure)
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -35,7 +36,7 @@ func (r *Refiner) tryVariables(ctx context.Context, f *folder.Failure) error {
 	}
 	named := rules.Unrecorded(f.Env)
 	isNamed := func(v string) bool { return slices.Contains(named, v) }
-	needless := slices.DeleteFunc(slices.Clone(x.removed), func(name string) bool { return !isNamed(name) })
+	needless := ordered.Filter(x.removed, isNamed)
 	f.Env = append(slices.DeleteFunc(slices.Clone(f.Env), isNamed), x.needed...)
 	f.Unset = slices.Sorted(slices.Values(slices.Concat(f.Unset, needless)))
 	if len(named)+len(x.needed) == 0 {

@@ -94,7 +94,8 @@ func concurrentNames(decls []*ast.FuncDecl) map[string]bool {
 			if isConcurrent(n) {
 				direct = append(direct, name)
 			}
-			if called := calledName(n); called != "" {
+			if call, ok := n.(*ast.CallExpr); ok && gocode.Name(call.Fun) != "" {
+				called := gocode.Name(call.Fun)
 				callers[called] = append(callers[called], name)
 				callees[name] = append(callees[name], called)
 			}
@@ -125,21 +126,6 @@ func isConcurrent(n ast.Node) bool {
 		return n.Op == token.ARROW
 	}
 	return false
-}
-
-// calledName returns the name of the function or method that n calls, or "".
-func calledName(n ast.Node) string {
-	call, ok := n.(*ast.CallExpr)
-	if !ok {
-		return ""
-	}
-	switch f := call.Fun.(type) {
-	case *ast.Ident:
-		return f.Name
-	case *ast.SelectorExpr:
-		return f.Sel.Name
-	}
-	return ""
 }
 
 func returnsText(d *ast.FuncDecl) bool {

@@ -83,8 +83,8 @@ const (
 	confirmCostlyCPU = 8 * time.Second // of a cluster, unless its usual runs allow more
 )
 
-// tooDear reports whether another run would take a confirmation past its limit of CPU time. Scheduling steps do not show
-// every cost, as of a server that fills its memory.
+// tooDear reports whether another run would take a confirmation past its limit of CPU time. Scheduling steps do not
+// show every cost, as of a server that fills its memory.
 func (t *Triage) tooDear(c *confirmation) bool {
 	limit := confirmCPU
 	if t.Kind.Costly {

@@ -1,11 +1,12 @@
 // Package triage decides whether a failing run is a failure, and stores it. [Triage.Decide] confirms a [Suspect]
-// (confirm.go), gives its failure a name (names.go), and writes it to the campaign directory and to testdata (record.go).
+// (confirm.go), gives its failure a name (names.go), and writes it to the campaign directory and to testdata
+// (record.go).
 //
 // # Confirming
 //
-// An input that a worker reports, or died of, is a suspect. The campaign saves it at once, as failures/unconfirmed-NAME;
-// if the campaign ends before it is confirmed, the next one does that. It runs up to 20 times alone in a fresh process,
-// or three times if those are the same run of a simulated cluster:
+// An input that a worker reports, or died of, is a suspect. The campaign saves it at once, as
+// failures/unconfirmed-NAME; if the campaign ends before it is confirmed, the next one does that. It runs up to 20
+// times alone in a fresh process, or three times if those are the same run of a simulated cluster:
 //
 //   - If it fails each time, it is a failure.
 //   - If it fails sometimes or never, it is a failure with a rate, "12 of 20". It may

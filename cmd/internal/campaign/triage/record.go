@@ -107,6 +107,7 @@ func (t *Triage) release(s Suspect, fault wire.Fault) error {
 	return t.Folder.ClearSuspect(s.Input)
 }
 
+// Write saves a failure in the campaign directory, and publishes it in testdata. It replaces the last version of both.
 func (t *Triage) Write(f *folder.Failure) error {
 	if f.Steps && !t.Kind.Servers { // plain go test runs it too
 		f.EditScenario(t.Description, func(s *scenario.Scenario) { s.NeedsCopy = t.note(f).NeedsCopy })

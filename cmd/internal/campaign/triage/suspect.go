@@ -9,9 +9,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A Suspect is a failing run on its way from a worker to a report. The triage confirms it and records its failure
-// (triage.go). The refiner then shrinks that (refine.go) and classifies it (bugs.go). A further run with the key of
-// a failure goes to the refiner alone.
+// A Suspect is a failing run on its way from a worker to a report. The triage confirms it and records its failure.
+// Package refine then shrinks that, and compares it with other bugs. A further run with the key of a failure goes to
+// package refine alone.
 type Suspect struct {
 	wire.Outcome
 	Parsed    repro.Input // its input, once it has been queued

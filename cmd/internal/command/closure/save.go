@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -115,7 +115,7 @@ func (s *saver) expect(bin string) bool {
 func (s *saver) savedFiles(dir string) (files []string, err error) {
 	x, err := readIndex(filepath.Join(dir, IndexName))
 	if err != nil {
-		return nil, folder.IgnoreMissing(err)
+		return nil, wholefile.IgnoreMissing(err)
 	}
 	for _, e := range x.Scenarios {
 		files = append(files, filepath.Join(dir, e.File))
@@ -158,7 +158,7 @@ func (s *saver) collect(ctx context.Context, saved []string) error {
 	}
 	s.Logf("replaying and shortening %s", plural.Of(len(saved)+len(firsts), "run"))
 	for _, path := range saved {
-		if err := folder.IgnoreMissing(s.addSaved(ctx, path)); err != nil {
+		if err := wholefile.IgnoreMissing(s.addSaved(ctx, path)); err != nil {
 			return err
 		}
 	}
@@ -202,7 +202,7 @@ func (s *saver) consider(ctx context.Context, path string, suits func(*scenario.
 	input, err := os.ReadFile(path)
 	parsed := engine.Parse(input, s.desc).Scenario
 	if err != nil || !suits(parsed) {
-		return folder.IgnoreMissing(err)
+		return wholefile.IgnoreMissing(err)
 	}
 	if parsed == nil {
 		if parsed, _, err = engine.Convert(ctx, s.runner, input); err != nil {
@@ -252,8 +252,8 @@ func (s *saver) choose(ctx context.Context) (chosen []*candidate, err error) {
 
 // onlyIn returns the bins of the goal that a candidate hits, and none of some others.
 func (s *saver) onlyIn(c *candidate, others []*candidate) []string {
-	return slices.DeleteFunc(slices.Clone(s.wanted), func(bin string) bool {
-		return !c.hit[bin] || slices.ContainsFunc(others, func(other *candidate) bool { return other.hit[bin] })
+	return ordered.Filter(s.wanted, func(bin string) bool {
+		return c.hit[bin] && !slices.ContainsFunc(others, func(other *candidate) bool { return other.hit[bin] })
 	})
 }
 
@@ -315,5 +315,5 @@ func removeUnedited(path string) error {
 	if err == nil && filepath.Base(path) == fileName(text) {
 		err = os.Remove(path)
 	}
-	return folder.IgnoreMissing(err)
+	return wholefile.IgnoreMissing(err)
 }

@@ -1,15 +1,14 @@
 package mutants
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 )
 
@@ -36,11 +35,8 @@ var (
 // readHarmless returns no marks if the file does not exist.
 func readHarmless(file string) (harmless, error) {
 	data, err := textfile.Read(file, textfile.MaxSize)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
 	if err != nil {
-		return nil, err
+		return nil, wholefile.IgnoreMissing(err)
 	}
 	return parseHarmless(quote.ShortPath(file), string(textfile.Decode(data)))
 }

@@ -3,6 +3,7 @@ package mutants
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 )
@@ -77,7 +78,7 @@ func (r *Report) add(v *Verdict) {
 
 // With returns the verdicts that have one of some fates.
 func (r *Report) With(fates ...Fate) []*Verdict {
-	return slices.DeleteFunc(slices.Clone(r.Verdicts), func(v *Verdict) bool { return !slices.Contains(fates, v.Fate) })
+	return ordered.Filter(r.Verdicts, func(v *Verdict) bool { return slices.Contains(fates, v.Fate) })
 }
 
 func (r *Report) conclude() {

@@ -10,6 +10,8 @@ import (
 	"io/fs"
 	"os"
 	"path"
+
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // Format is the version of verdicts, baselines and reports.
@@ -47,11 +49,8 @@ func (s *Session) key() (string, error) {
 func addTestdata(h io.Writer, dir string) error {
 	files := os.DirFS(dir)
 	return fs.WalkDir(files, "testdata", func(name string, d fs.DirEntry, err error) error {
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil
-		}
 		if err != nil || !d.Type().IsRegular() || name == HarmlessFile {
-			return err
+			return wholefile.IgnoreMissing(err)
 		}
 		data, err := fs.ReadFile(files, name)
 		fmt.Fprintf(h, "%q %x\n", name, sha256.Sum256(data))
@@ -96,11 +95,8 @@ const mostBytes = 1 << 30
 func get[T any](ctx context.Context, s *store, name string) (*T, error) {
 	key := path.Join(s.dir, name)
 	data, err := s.Get(ctx, key, mostBytes)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
 	if err != nil {
-		return nil, err
+		return nil, wholefile.IgnoreMissing(err)
 	}
 	var o object[T]
 	switch err := json.Unmarshal(data, &o); {

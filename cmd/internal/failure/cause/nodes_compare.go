@@ -66,7 +66,7 @@ func (c *Cause) isRare(t trait.Shared) bool {
 
 // quotingChecks are those of package nodes whose messages have the user's values, which may look like words.
 var quotingChecks = []string{
-	"all nodes decide the same", wire.AgreeCheck, "no decision is lost", "reads never go back", "the history is linearizable",
+	wire.SameDecisionCheck, wire.AgreeCheck, wire.DurableCheck, "reads never go back", "the history is linearizable",
 	"only proposed values are decided",
 }
 

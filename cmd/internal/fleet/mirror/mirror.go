@@ -105,7 +105,7 @@ func isFlag(word string) bool { return strings.HasPrefix(word, "-") }
 func ResultOf(dir string) (*shard.Result, error) {
 	r := new(shard.Result)
 	if err := wholefile.ReadJSON(filepath.Join(dir, resultFile), r, "delete it"); err != nil {
-		return nil, ignoreMissing(err)
+		return nil, wholefile.IgnoreMissing(err)
 	}
 	return r, nil
 }

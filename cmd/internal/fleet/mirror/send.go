@@ -38,7 +38,7 @@ func Report(dir string, info folder.Info) (shard.Files, error) {
 	}
 	files := shard.Files{infoFile: text}
 	firsts, err := os.ReadDir(filepath.Join(dir, cover.InputsDir))
-	if ignoreMissing(err) != nil {
+	if wholefile.IgnoreMissing(err) != nil {
 		return nil, err
 	}
 	names, room := []string{cover.FileName, cover.InputsName, fingerprint.File}, int64(firstInputBytes)
@@ -51,7 +51,7 @@ func Report(dir string, info folder.Info) (shard.Files, error) {
 		data, err := os.ReadFile(filepath.Join(dir, name))
 		if err == nil {
 			files[name] = data
-		} else if ignoreMissing(err) != nil {
+		} else if wholefile.IgnoreMissing(err) != nil {
 			return nil, err
 		}
 	}
@@ -134,11 +134,4 @@ func Failure(dir string) (shard.Files, error) {
 		}
 	}
 	return files, nil
-}
-
-func ignoreMissing(err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
 }

@@ -210,7 +210,7 @@ func (d *declaration) addImplicitValue(packageName string, group *ast.GenDecl, s
 }
 
 func isHarnessPackage(spec *ast.ImportSpec) bool {
-	name, isRuntime := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module.Runtime+"/")
+	name, isRuntime := strings.CutPrefix(gocode.ImportPath(spec), module.Runtime+"/")
 	return isRuntime && slices.Contains([]string{"cluster", "workload", "calls"}, name)
 }
 

@@ -2,7 +2,6 @@ package suggest
 
 import (
 	"go/ast"
-	"go/constant"
 	"regexp"
 	"slices"
 	"strings"
@@ -84,8 +83,8 @@ func (f *facts) logged(stmt ast.Stmt) string {
 		return ""
 	}
 	for _, arg := range call.Args {
-		if v := f.TypesInfo.Types[arg].Value; v != nil && v.Kind() == constant.String {
-			return constant.StringVal(v)
+		if text := gocode.ConstantString(f.TypesInfo, arg); text != "" {
+			return text
 		}
 	}
 	return ""

@@ -103,7 +103,7 @@ func (f *facts) access(fn *ast.FuncDecl) {
 	}
 	var only *field
 	count, pointer := 0, false
-	ast.Inspect(fn.Body, func(n ast.Node) bool {
+	for n := range ast.Preorder(fn.Body) {
 		if u, ok := n.(*ast.UnaryExpr); ok && u.Op == token.AND && f.of(u.X) != nil {
 			pointer = true
 		}
@@ -113,8 +113,7 @@ func (f *facts) access(fn *ast.FuncDecl) {
 				count++
 			}
 		}
-		return true
-	})
+	}
 	if count != 1 {
 		return
 	}
@@ -212,8 +211,7 @@ func isNew(e ast.Expr) bool {
 		e = u.X
 	}
 	if c, ok := e.(*ast.CallExpr); ok {
-		id, ok := c.Fun.(*ast.Ident)
-		return ok && id.Name == "new"
+		return types.ExprString(c.Fun) == "new"
 	}
 	_, literal := e.(*ast.CompositeLit)
 	return literal

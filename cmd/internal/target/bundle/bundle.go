@@ -2,7 +2,6 @@ package bundle
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -98,10 +97,7 @@ func openOwn() (*Bundle, error) {
 		return nil, nil // a command that cannot find itself has nothing beside it
 	}
 	b, err := Open(filepath.Dir(program))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	return b, err
+	return b, wholefile.IgnoreMissing(err)
 }
 
 // Open reads the bundle in dir, and checks that it is complete. If dir has no index, the

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Match returns the packages that patterns name. These mean what they did where the bundle
@@ -16,7 +18,7 @@ import (
 func (b *Bundle) Match(patterns ...string) ([]*Package, error) {
 	chosen := make(map[*Package]bool)
 	for _, pattern := range patterns {
-		found := slices.DeleteFunc(slices.Clone(b.Packages), func(p *Package) bool { return !p.matches(pattern) })
+		found := ordered.Filter(b.Packages, func(p *Package) bool { return p.matches(pattern) })
 		if pattern == "./..." || pattern == "all" || pattern == "work" || pattern == "." && len(found) == 0 {
 			found = b.Packages
 		}
@@ -27,7 +29,7 @@ func (b *Bundle) Match(patterns ...string) ([]*Package, error) {
 			chosen[p] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(b.Packages), func(p *Package) bool { return !chosen[p] }), nil
+	return ordered.Filter(b.Packages, func(p *Package) bool { return chosen[p] }), nil
 }
 
 func (p *Package) matches(pattern string) bool {

@@ -123,7 +123,7 @@ func (w *Writer) Commit() (err error) {
 	if err := errors.Join(wholefile.WriteJSON(filepath.Join(w.Dir, Index), w.Bundle), owned.Seal(w.Dir), replaceable(w.dest)); err != nil {
 		return err
 	}
-	if err := os.Rename(w.dest, filepath.Join(w.temp.Dir, "old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Rename(w.dest, filepath.Join(w.temp.Dir, "old")); wholefile.IgnoreMissing(err) != nil {
 		return err
 	}
 	return os.Rename(w.Dir, w.dest)

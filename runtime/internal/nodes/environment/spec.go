@@ -84,14 +84,14 @@ type Check struct {
 
 // The names of the stock checks. Scenarios expect them, so they cannot change.
 const (
-	checkAgreed    = "all nodes decide the same"
+	checkAgreed    = wire.SameDecisionCheck
 	checkKey       = wire.AgreeCheck
-	checkDurable   = "no decision is lost"
+	checkDurable   = wire.DurableCheck
 	checkFresh     = "reads never go back"
 	checkLinear    = "the history is linearizable"
-	checkProgress  = "every member makes progress"
-	checkAnswered  = "requests are answered"
-	checkConverged = "all replicas converge"
+	checkProgress  = wire.ProgressCheck
+	checkAnswered  = wire.AnsweredCheck
+	checkConverged = wire.ConvergedCheck
 	checkReturned  = "every call returns"
 	checkStream    = "a stream delivers what was written"
 	checkInOrder   = "slots are decided in order and once"
