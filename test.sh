@@ -257,12 +257,9 @@ for stage; do
 	fi
 done
 [ $# -gt 0 ] || set -- "${stages[@]}"
-cost='%0R s; of CPU %0U s in programs and %0S s in the kernel' # containers are not counted
-time {
-	for stage; do
-		echo "== $stage"
-		TIMEFORMAT="== $stage: ok, $cost"
-		time { run_stage "$stage"; }
-	done
-	TIMEFORMAT="== total: $cost"
-}
+for stage; do
+	echo "== $stage"
+	TIMEFORMAT="== $stage took %0R s (CPU: %0U s user, %0S s system)" # without what runs in containers
+	time run_stage "$stage"
+done
+echo "== all stages have passed, in $SECONDS s"
