@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
 )
@@ -113,7 +114,7 @@ func readFile(path string) (*Profile, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Parse(path, text)
+	return Parse(path, textfile.Decode(text)) // a shell may have written it, with cover merge -o -
 }
 
 // WriteFile writes the profile to path. The file is replaced as a whole, or on

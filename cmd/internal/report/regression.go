@@ -61,11 +61,7 @@ func (o *Search) withReplayFlags(command string, f *folder.Failure) doc.Verbatim
 // ijongoTest returns the command that replays the input of a failure in the instrumented build.
 func (o *Search) ijongoTest(f *folder.Failure) doc.Verbatim {
 	words := append([]string{"test"}, o.testFlags(f)...)
-	command := Command(append(words, ".")...)
-	if dir := PathArg(o.Target.Package.Dir); dir != "." { // the package may be in another module
-		command = "cd " + quote.Shell(dir) + " && " + command
-	}
-	return doc.Verbatim(command)
+	return doc.Verbatim(inDir(o.Target.Package.Dir, Command(append(words, ".")...))) // it may be in another module
 }
 
 // testFlags returns the flags that select the build and the input of a failure.

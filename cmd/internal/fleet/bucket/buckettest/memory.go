@@ -116,7 +116,6 @@ func (m *Memory) put(key string, data []byte) {
 // Delete implements [bucket.Bucket].
 func (m *Memory) Delete(_ context.Context, key string) error {
 	return m.do("delete", key, func() error {
-		m.traffic.Requests++ // the S3 driver sends a HEAD first
 		delete(m.objects, key)
 		for ; key != "." && len(m.dirs[key]) == 0; key = path.Dir(key) {
 			delete(m.dirs[path.Dir(key)], path.Base(key))
