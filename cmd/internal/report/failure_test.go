@@ -30,10 +30,11 @@ func TestRestsOnOneSeed(t *testing.T) {
 
 func TestStepsAfterTheFailure(t *testing.T) {
 	o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
-	text := o.Failure(&folder.Failure{
-		Records:  []wire.Record{{At: 2 * time.Second}},
-		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
-	})
+	in, err := repro.ParseReport("ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := o.Failure(&folder.Failure{Records: []wire.Record{{At: 2 * time.Second}}, Scenario: string(in.Data), Parsed: in.Scenario})
 	if want := "steps:    at 1s: kill a for 1s\n              (not listed: 1 step of waiting, 2 steps after the failure)\n    scenario: "; !strings.Contains(text, want) {
 		t.Errorf("the report is\n%s", text)
 	}
