@@ -88,7 +88,7 @@ func TestAgreeOnManyKeys(t *testing.T) {
 	entry := Declare(VerbAgree, "entry of many")
 	for _, value := range []uint64{7, 8} { // the second run has forgotten the first
 		observed(t, func() {
-			for key := uint64(0); key < keys; key++ {
+			for key := range uint64(keys) {
 				Agree(entry, key, value)
 			}
 			saved := overflow.save(nil)

@@ -12,6 +12,6 @@ type (
 	Float64 = float64
 	String  = string
 	Bool    = bool
-	Any     = interface{}
+	Any     = any
 	Error   = error
 )

@@ -12,7 +12,7 @@ import (
 )
 
 // Details are those of an assertion of the Antithesis SDK.
-type Details = map[string]interface{}
+type Details = map[string]any
 
 // Assert is [Always] for an assertion of the Antithesis SDK. Programs are written to go on after
 // one that fails, and their tests provoke some. So it fails the run only under an engine, and
@@ -91,7 +91,7 @@ func formatDetails(details Details) string {
 		}
 		text, err := json.Marshal(value)
 		if err != nil {
-			text = []byte(fmt.Sprintf("(%T)", value))
+			text = fmt.Appendf(nil, "(%T)", value)
 		}
 		list = append(list, fmt.Sprintf("%s=%.*s", key, longest, text))
 	}

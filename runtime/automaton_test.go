@@ -49,7 +49,7 @@ func randomSteps(r *rand.Rand) []StepSpec {
 func TestPathsMatchLikeRegularExpressions(t *testing.T) {
 	r := rand.New(rand.NewSource(1))
 	matches := 0
-	for n := 0; n < 2000; n++ {
+	for range 2000 {
 		steps := randomSteps(r)
 		p := newPath(0, len(alphabet), steps)
 		want := pattern(steps)
@@ -151,14 +151,14 @@ func randomSeq(r *rand.Rand) []SeqStep {
 func TestSequencesFollowTheirDefinition(t *testing.T) {
 	r := rand.New(rand.NewSource(2))
 	matches := 0
-	for n := 0; n < 300; n++ {
+	for n := range 300 {
 		steps := randomSeq(r)
 		name := fmt.Sprintf("seq %d", n)
 		g := DeclareGroup(GroupSpec{Name: name, Events: []string{"a", "b", "c"}, Seqs: []SeqSpec{{ItemSpec: named("s"), Steps: steps}}})
 		h := &history{steps: steps}
 		want := map[string]uint64{}
 		got := hitsOf(t, func() {
-			for i := 0; i < 30; i++ {
+			for range 30 {
 				events := uint64(r.Intn(8) & r.Intn(8)) // few
 				g.Sample(0, events)
 				h.samples = append(h.samples, events)

@@ -11,7 +11,7 @@ import (
 func firings(id ID, seed uint64) (counts [3]int) {
 	Begin(seed)
 	defer End()
-	for i := 0; i < 400; i++ {
+	for range 400 {
 		counts[Buggify(id, 7, "n = 0", "n = 1")]++
 	}
 	return counts
@@ -22,7 +22,7 @@ func TestBuggify(t *testing.T) {
 	Enable()
 	defer disable()
 	runs, fired := 0, [3]int{}
-	for seed := uint64(0); seed < 400; seed++ {
+	for seed := range uint64(400) {
 		counts := firings(id, seed)
 		if counts != firings(id, seed) {
 			t.Fatalf("seed %d does not repeat", seed)
@@ -35,7 +35,7 @@ func TestBuggify(t *testing.T) {
 		t.Errorf("enabled in %d of 400 runs, with choices %v", runs, fired)
 	}
 	disable()
-	for seed := uint64(0); seed < 20; seed++ {
+	for seed := range uint64(20) {
 		if counts := firings(id, seed); counts[0] != 400 {
 			t.Fatalf("without an engine: %v", counts)
 		}

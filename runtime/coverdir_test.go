@@ -70,7 +70,7 @@ func lateSpec() ijon.GroupSpec {
 	s := ijon.GroupSpec{Name: "late"}
 	for _, name := range []string{"x", "y"} {
 		p := ijon.PointSpec{ItemSpec: ijon.ItemSpec{Name: name}}
-		for i := 0; i < 40; i++ {
+		for i := range 40 {
 			p.Bins = append(p.Bins, ijon.Bin{Name: strconv.Itoa(i)})
 		}
 		s.Points = append(s.Points, p)

@@ -212,7 +212,7 @@ func (b *builder) paint(kinds []string, axes []axis, tuple []int, kind string) {
 		return
 	}
 	n := len(b.spec.Points[axes[0].point].Bins)
-	for bin := 0; bin < n; bin++ {
+	for bin := range n {
 		if tuple[0] == bin || tuple[0] == -1 {
 			b.paint(kinds[bin*axes[0].stride:], axes[1:], tuple[1:], kind)
 		}

@@ -36,7 +36,7 @@ import (
 //
 // Only a simulated cluster has the clock for all this. Anywhere else an obligation never fails, and
 // only the bins opened and met count; met may miss some when many keys are open.
-func Eventually(id ID, by uint64, pos string, key ...interface{}) {
+func Eventually(id ID, by uint64, pos string, key ...any) {
 	if !counting {
 		return
 	}
@@ -121,7 +121,7 @@ type Obligation struct {
 	Key [48]byte // the beginning of its text, padded with zeros; an array does not escape to the heap
 }
 
-func (o *Obligation) setKey(values []interface{}) {
+func (o *Obligation) setKey(values []any) {
 	n := 0
 	for i, value := range values {
 		if i > 0 {

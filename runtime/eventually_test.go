@@ -69,7 +69,7 @@ func TestEventuallyTellsMonitorAndObserver(t *testing.T) {
 
 func TestKeyOfAnObligation(t *testing.T) {
 	long := strings.Repeat("x", 60)
-	for want, key := range map[string][]interface{}{
+	for want, key := range map[string][]any{
 		"":                     nil,
 		"log, -3, 200, true":   {"log", int8(-3), byte(200), true},
 		"1, #beef":             {1, struct{ n int }{2}},

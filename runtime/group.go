@@ -56,7 +56,7 @@ func (g *Group) Sample(by, events uint64, bins ...int) {
 // SampleObject is like Sample for the instance identified by a pointer. The object is
 // kept alive while the group remembers it, so that one address never identifies two
 // instances in a run.
-func (g *Group) SampleObject(pointer interface{}, events uint64, bins ...int) {
+func (g *Group) SampleObject(pointer any, events uint64, bins ...int) {
 	if counting {
 		g.sample(address(pointer), pointer, events, bins)
 	}
@@ -71,20 +71,20 @@ func SampleGroup(i int, by, events uint64, bins ...int) {
 
 // SampleObject is Group.SampleObject for the i-th group that the rewriter
 // injected.
-func SampleObject(i int, pointer interface{}, events uint64, bins ...int) {
+func SampleObject(i int, pointer any, events uint64, bins ...int) {
 	if counting {
 		program.injected[i].sample(address(pointer), pointer, events, bins)
 	}
 }
 
 // address is the address that an interface with a pointer in it holds.
-func address(pointer interface{}) uint64 {
+func address(pointer any) uint64 {
 	return uint64((*[2]uintptr)(unsafe.Pointer(&pointer))[1])
 }
 
 // sample counts the bins of a sample. The first Never bin among them fails the
 // run, when all have been counted.
-func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int) {
+func (g *Group) sample(by uint64, object any, events uint64, bins []int) {
 	if len(bins) != len(g.points) {
 		panic(fmt.Sprintf("ijon: sample of group %s has %d bins, and the group %d points", g.spec.Name, len(bins), len(g.points)))
 	}

@@ -89,7 +89,7 @@ func TestNeverBinFailsTheRunOnceAllIsCounted(t *testing.T) {
 		oracle string
 		hits   int
 	}{{2, "never never.lag: 8..", 2}, {1, "never never.role*lag: leader*1..7", 3}} {
-		var violation interface{}
+		var violation any
 		r := observed(t, func() {
 			defer func() { violation = recover() }()
 			g.Sample(1, 0, 2, tt.lag)
@@ -218,7 +218,7 @@ func TestObjectsAreInstances(t *testing.T) {
 		g.SampleObject(b, 0, 1, 0)
 		g.SampleObject(a, 0, 2, 0)
 	})), map[string]uint64{"trans role: follower=>leader": 1})
-	if g.live.object[0] != interface{}(a) {
+	if g.live.object[0] != any(a) {
 		t.Error("the object is not kept")
 	}
 	observed(t, func() {})
@@ -232,7 +232,7 @@ func TestOneOfTooManyInstancesIsForgotten(t *testing.T) {
 	s.Trans = []TransSpec{{ItemSpec: named("role"), All: true}}
 	g := DeclareGroup(s)
 	equal(t, only("trans", hitsOf(t, func() {
-		for by := uint64(0); by < maxLive; by++ {
+		for by := range uint64(maxLive) {
 			g.Sample(by, 0, 0, 0)
 		}
 		g.Sample(0, 0, 0, 0)
@@ -346,11 +346,11 @@ func TestSamplesOnManyGoroutines(t *testing.T) {
 	const n, each = 8, 200
 	hits := hitsOf(t, func() {
 		var wg sync.WaitGroup
-		for k := 0; k < n; k++ {
+		for k := range n {
 			wg.Add(1)
 			go func(k int) {
 				defer wg.Done()
-				for i := 0; i < each; i++ {
+				for i := range each {
 					g.Sample(uint64(k%3), uint64(i&3), i%3, i%2)
 				}
 			}(k)
@@ -365,12 +365,12 @@ func TestSamplesOnManyGoroutines(t *testing.T) {
 	observed(t, func() {
 		go func() {
 			defer wg.Done()
-			for i := 0; i < each; i++ {
+			for i := range each {
 				g.Sample(uint64(i%3), uint64(i&3), i%3, i%2)
 			}
 		}()
 	})
-	for i := 0; i < 10; i++ {
+	for range 10 {
 		Begin(1)
 		End()
 		Run{}.Touched(Bins, nil)

@@ -19,7 +19,7 @@ func Observed() bool { return counting }
 func Recover() { recovered(recover()) }
 
 // recovered reports whether the result of recover is a panic. A violation is not recovered from.
-func recovered(r interface{}) bool {
+func recovered(r any) bool {
 	if v, ok := r.(*Violation); ok {
 		panic(v)
 	}
@@ -37,7 +37,7 @@ func Guard(id ID) {
 func Skip(id ID) { panicked(id, "nil pointer dereference") }
 
 // panicked fails the run if the annotation is a check, and otherwise counts the visit as skipped.
-func panicked(id ID, value interface{}) {
+func panicked(id ID, value any) {
 	switch a := describe(id); a.Verb {
 	case VerbAlways, VerbAgree, VerbUnreachable, VerbEventually:
 		fail(&Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: fmt.Sprintf("\n%s: %v", unevaluable, value)})

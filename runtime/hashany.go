@@ -14,7 +14,7 @@ import (
 // channels and functions contribute only whether they are nil, because addresses
 // differ between runs; slices contribute their length. It allocates, so instrumented
 // code uses it only for structs, arrays and interfaces.
-func HashAny(h uint64, v interface{}) uint64 {
+func HashAny(h uint64, v any) uint64 {
 	rv := reflect.ValueOf(v)
 	out := hashing.Typed(h, rv, true)
 	if trail.on {

@@ -22,10 +22,10 @@ func (shy) Error() string    { panic("a method was called") }
 func TestHashAny(t *testing.T) {
 	type pair struct {
 		a int8
-		b interface{}
+		b any
 	}
 	x, y := 1, 1
-	equal := [][2]interface{}{
+	equal := [][2]any{
 		{nil, nil},
 		{shy{n: 1, next: &shy{n: 2}}, shy{n: 1, next: &shy{n: 3}}}, // a pointer inside
 		{&x, &y},
@@ -42,7 +42,7 @@ func TestHashAny(t *testing.T) {
 			t.Errorf("%T differs from itself", c[0])
 		}
 	}
-	differ := []interface{}{
+	differ := []any{
 		nil, 0, int8(0), uint(0), false, true, "", "0", 0.0, 1.5, 1i, shy{}, shy{n: 1}, &shy{n: 1}, (*shy)(nil), shy{next: &shy{}},
 		errors.New("a"), errors.New("b"), [2]int{1, 2}, [2]int{2, 1}, pair{1, nil}, pair{1, "b"}, pair{1, 'b'}, []int{}, []int{1},
 		map[int]int(nil), map[int]int{}, struct{}{},
@@ -63,7 +63,7 @@ func TestTimelineShowsValuesWithoutTheirMethods(t *testing.T) {
 	Trace(func(line string) { lines = append(lines, line) })
 	defer Trace(nil)
 	observed(t, func() {
-		for _, v := range []interface{}{nil, int8(3), uint(4), "x", true, shy{}} {
+		for _, v := range []any{nil, int8(3), uint(4), "x", true, shy{}} {
 			SetTuple(id, HashAny(Hash, v))
 		}
 	})

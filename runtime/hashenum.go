@@ -11,7 +11,7 @@ import (
 // HashEnum is [HashInt] or [HashUint] for an integer whose type has a String method. The
 // timeline shows the name before the number, as in "Leader (2)". String is called only then,
 // for a [Listener] that wants names, and by [Run.NewValues].
-func HashEnum(h uint64, v interface{}) uint64 {
+func HashEnum(h uint64, v any) uint64 {
 	rv := reflect.ValueOf(v)
 	var out, bits uint64
 	if rv.Kind() < reflect.Uint {

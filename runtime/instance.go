@@ -4,7 +4,7 @@ package ijon
 
 // sampleInstance counts what depends on the samples before: of the same
 // instance, or of others. The group is locked.
-func (g *Group) sampleInstance(by uint64, object interface{}, events uint64, bins []int, bad binRef) binRef {
+func (g *Group) sampleInstance(by uint64, object any, events uint64, bins []int, bad binRef) binRef {
 	if g.spec.By == "" {
 		by, object = 0, nil
 	}

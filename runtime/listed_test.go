@@ -29,7 +29,7 @@ func newTexts() (texts []string) {
 func TestListedValues(t *testing.T) {
 	id := listing(t, 7)
 	long := strings.Repeat("x", 40)
-	for round := 0; round < 2; round++ {
+	for range 2 {
 		Listed(id, HashBool(HashInt(Hash, -3), true))
 		Listed(id, HashFloat(HashString(Hash, "a\n"), 1.5))
 		Listed(id, HashEnum(Hash, time.March))
@@ -49,7 +49,7 @@ func TestGoroutinesListNoWrongValue(t *testing.T) {
 	const goroutines, each = 4, 50
 	id := listing(t, goroutines*each)
 	var all sync.WaitGroup
-	for g := 0; g < goroutines; g++ {
+	for g := range goroutines {
 		all.Add(1)
 		go func(first int) {
 			defer all.Done()
@@ -60,7 +60,7 @@ func TestGoroutinesListNoWrongValue(t *testing.T) {
 	}
 	all.Wait()
 	got := strings.Join(newTexts(), " ")
-	for n := 0; n < goroutines*each; n++ {
+	for n := range goroutines * each {
 		text := strconv.Itoa(n)
 		if strings.Count(got, strconv.Quote(text))+strings.Count(got, hashTag(hashing.Text(Hash, text))) != 1 {
 			t.Errorf("%d is not listed once", n)

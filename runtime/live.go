@@ -14,11 +14,11 @@ type live struct {
 	words  int      // of an instance
 	state  []uint64 // of all instances
 	key    []uint64
-	object []interface{} // keeps the instance that is an address from being another one
-	next   []int16       // instance with the same hash, plus 1
-	head   []int16       // by hash: instance, plus 1
-	again  []bool        // whether it was sampled again since the hand was there
-	hand   int           // goes round the instances when there are maxLive
+	object []any   // keeps the instance that is an address from being another one
+	next   []int16 // instance with the same hash, plus 1
+	head   []int16 // by hash: instance, plus 1
+	again  []bool  // whether it was sampled again since the hand was there
+	hand   int     // goes round the instances when there are maxLive
 	n      int
 
 	forgot, forgotInRun bool // one of them, in the life of the process and since clear
@@ -31,7 +31,7 @@ func (l *live) make(words int) {
 	}
 	l.state = make([]uint64, words*maxLive)
 	l.key = make([]uint64, maxLive)
-	l.object = make([]interface{}, maxLive)
+	l.object = make([]any, maxLive)
 	l.next = make([]int16, maxLive)
 	l.head = make([]int16, numHeads)
 	l.again = make([]bool, maxLive)
@@ -40,7 +40,7 @@ func (l *live) make(words int) {
 func headOf(key uint64) uint64 { return mix(key) % numHeads }
 
 // find finds or makes an instance.
-func (l *live) find(key uint64, object interface{}) int {
+func (l *live) find(key uint64, object any) int {
 	h := headOf(key)
 	for i := l.head[h]; i != 0; i = l.next[i-1] {
 		if l.key[i-1] == key {

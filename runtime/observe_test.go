@@ -103,7 +103,7 @@ func TestCellsAreDistinctSituations(t *testing.T) {
 		Step()
 		Set(set, HashUint(Hash, 2))
 		Set(set, HashUint(Hash, 1))
-		for i := 0; i < 3; i++ {
+		for range 3 {
 			Inc(inc, HashUint(Hash, 1))
 		}
 	})
@@ -221,11 +221,11 @@ func TestManyGoroutines(t *testing.T) {
 	max, set, inc, cover := Declare(VerbMax, "g"), Declare(VerbSet, "g"), Declare(VerbInc, "g"), Declare(VerbCover, "g")
 	r := observed(t, func() {
 		var wg sync.WaitGroup
-		for g := 0; g < 8; g++ {
+		for g := range 8 {
 			wg.Add(1)
 			go func(g int) {
 				defer wg.Done()
-				for i := 0; i < 200; i++ {
+				for i := range 200 {
 					MaxUint(max, uint64(i%16), uint64(i))
 					Set(set, HashUint(Hash, uint64(i%8)))
 					Inc(inc, HashUint(Hash, uint64(g)))

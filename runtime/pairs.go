@@ -123,14 +123,14 @@ func pairUp() {
 		return
 	}
 	n := held.touched.len()
-	for i := uint32(0); i < n; i++ {
+	for i := range n {
 		a := held.touched.at(i)
 		if atomic.LoadUint32(&held.changed[a]) == 0 {
 			continue
 		}
 		atomic.StoreUint32(&held.changed[a], 0)
 		va := atomic.LoadUint64(&held.value[a])
-		for j := uint32(0); j < n; j++ {
+		for j := range n {
 			if b := held.touched.at(j); b != a {
 				pairs.note(ID(a), va, atomic.LoadUint64(&held.value[b]))
 			}

@@ -9,7 +9,7 @@ import (
 
 // bins makes n bins of a point.
 func bins(n int) (list []Bin) {
-	for i := 0; i < n; i++ {
+	for i := range n {
 		list = append(list, Bin{Name: string(rune('A' + i))})
 	}
 	return list
@@ -17,7 +17,7 @@ func bins(n int) (list []Bin) {
 
 // points makes points of four bins each.
 func points(n int) (list []PointSpec) {
-	for i := 0; i < n; i++ {
+	for i := range n {
 		list = append(list, PointSpec{ItemSpec: ItemSpec{Name: string(rune('p' + i))}, Bins: bins(4)})
 	}
 	return list
@@ -117,7 +117,7 @@ func BenchmarkRunCovered(b *testing.B) {
 	var buf []Touch
 	for i := 0; i < b.N; i++ {
 		Begin(uint64(i))
-		for by := uint64(0); by < 5; by++ {
+		for by := range uint64(5) {
 			g.Sample(by, 0, 0, 1, 2, 3, 0, 1, 2, 3)
 		}
 		End()

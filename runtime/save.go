@@ -20,12 +20,12 @@ import (
 type System interface {
 	// Save returns a snapshot of the system. It may reuse the memory of old, which is a
 	// discarded snapshot or nil.
-	Save(old interface{}) interface{}
+	Save(old any) any
 
 	// Load restores a snapshot from this or another run, without modifying it. If it
 	// replaces an object that identifies a covergroup instance or is the key of a map, it
 	// calls Moved.
-	Load(state interface{})
+	Load(state any)
 }
 
 // snapshots is what the harness has declared and what the engine wants of it.
@@ -40,7 +40,7 @@ var snapshots struct {
 	moved []move
 }
 
-type move struct{ from, to interface{} }
+type move struct{ from, to any }
 
 // Snapshots declares that the harness supports snapshots of its system. Call it before
 // f.Fuzz, and call [Resume] at the start of each run.
@@ -68,7 +68,7 @@ func Hasty() bool { return snapshots.hasty }
 
 // Moved is called by Load to report that the object at from in the snapshot is now at
 // to.
-func Moved(from, to interface{}) {
+func Moved(from, to any) {
 	if address(from) != address(to) {
 		snapshots.moved = append(snapshots.moved, move{from, to})
 	}
@@ -88,7 +88,7 @@ func movedPointer(p unsafe.Pointer) unsafe.Pointer {
 // random streams. Saving to it again reuses its memory.
 type Saved struct {
 	ready  bool
-	system interface{}
+	system any
 
 	event    uint32
 	random   streams
@@ -104,7 +104,7 @@ type Saved struct {
 type savedLive struct {
 	state  []uint64
 	key    []uint64
-	object []interface{}
+	object []any
 	again  []bool
 	hand   int
 }

@@ -32,7 +32,7 @@ func (w *walker) begin() {
 	}
 }
 
-func (w *walker) Save(interface{}) interface{} {
+func (w *walker) Save(any) any {
 	var copied [3]walking
 	for i, n := range w.nodes {
 		copied[i] = *n
@@ -45,7 +45,7 @@ type savedWalker struct {
 	nodes [3]*walking
 }
 
-func (w *walker) Load(state interface{}) {
+func (w *walker) Load(state any) {
 	s := state.(savedWalker)
 	for i := range w.nodes {
 		n := s.state[i]
@@ -91,7 +91,7 @@ func (w *walker) event(e byte) {
 func told() string {
 	var r Run
 	text := fmt.Sprintln(Event())
-	for m := Map(0); m < NumMaps; m++ {
+	for m := range NumMaps {
 		text += fmt.Sprintln(r.Touched(m, nil))
 	}
 	return text
@@ -115,7 +115,7 @@ func TestARunFromASavedStateIsTheWholeRun(t *testing.T) {
 	defer Snapshots(nil)
 	rng := rand.New(rand.NewSource(1))
 	var saved Saved
-	for i := 0; i < 200; i++ {
+	for range 200 {
 		events := make([]byte, 2+rng.Intn(60))
 		rng.Read(events)
 		at := 1 + rng.Intn(len(events)-1)
@@ -124,7 +124,7 @@ func TestARunFromASavedStateIsTheWholeRun(t *testing.T) {
 		if !saved.Ready() || saved.Event() != at {
 			t.Fatalf("saved %v at %d, want true at %d", saved.Ready(), saved.Event(), at)
 		}
-		for k := 0; k < 3; k++ {
+		for range 3 {
 			Run{}.ResumeFrom(&saved)
 			got, played := w.run(events)
 			if played != len(events)-at {

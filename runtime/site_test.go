@@ -21,7 +21,7 @@ func TestReach(t *testing.T) {
 	Reach(0) // outside of a simulator
 	var heard []int
 	l := withSites(t, func(site int) { heard = append(heard, site) })
-	for i := 0; i < 300; i++ {
+	for range 300 {
 		Reach(0)
 	}
 	Reach(1)

@@ -65,7 +65,7 @@ func TestMoreInstancesThanThereIsRoomForAreCounted(t *testing.T) {
 	id := Declare(VerbState, "many")
 	before := dropped
 	n := len(observed(t, func() {
-		for i := uint64(0); i < numInstances+10; i++ {
+		for i := range uint64(numInstances + 10) {
 			State(id, i, v(i))
 		}
 	}).Touched(Values, nil))
@@ -104,7 +104,7 @@ func TestContextIsFoldedInUntilItIsLeft(t *testing.T) {
 		}, 2},
 		{"the same context twice", func() {
 			f := CtxEnter()
-			for i := 0; i < 2; i++ {
+			for range 2 {
 				Ctx(1, v(5))
 				report()
 				CtxLeave(0)
@@ -183,7 +183,7 @@ func TestContextsOfSeveralGoroutinesAreAmbiguous(t *testing.T) {
 	}
 	ambiguous = 0
 	observed(t, func() {
-		for i := 0; i < 2*lookEvery; i++ {
+		for range 2 * lookEvery {
 			use()
 		}
 	})
@@ -193,14 +193,12 @@ func TestContextsOfSeveralGoroutinesAreAmbiguous(t *testing.T) {
 	observed(t, func() {
 		use()
 		var wg sync.WaitGroup
-		for g := 0; g < 2; g++ {
-			wg.Add(1)
-			go func() {
-				defer wg.Done()
-				for i := 0; i < 2*lookEvery; i++ {
+		for range 2 {
+			wg.Go(func() {
+				for range 2 * lookEvery {
 					use()
 				}
-			}()
+			})
 		}
 		wg.Wait()
 	})
@@ -285,11 +283,9 @@ func TestSituationsOnManyGoroutines(t *testing.T) {
 	stack := Declare(VerbStackMax, "shared")
 	r := observed(t, func() {
 		var wg sync.WaitGroup
-		for g := 0; g < 8; g++ {
-			wg.Add(1)
-			go func() {
-				defer wg.Done()
-				for i := uint64(0); i < 200; i++ {
+		for range 8 {
+			wg.Go(func() {
+				for i := range uint64(200) {
 					f := CtxEnter()
 					Ctx(1, v(i%3))
 					Action(state, v(i%2))
@@ -301,7 +297,7 @@ func TestSituationsOnManyGoroutines(t *testing.T) {
 					CtxLeave(0)
 					CtxExit(f)
 				}
-			}()
+			})
 		}
 		wg.Wait()
 	})
@@ -362,12 +358,12 @@ func TestStepWhileOthersReport(t *testing.T) {
 			wg.Add(1)
 			go func(id ID) {
 				defer wg.Done()
-				for i := uint64(0); i < 500; i++ {
+				for i := range uint64(500) {
 					Set(id, v(i%4))
 				}
 			}(id)
 		}
-		for i := 0; i < 200; i++ {
+		for range 200 {
 			Step()
 		}
 		wg.Wait()

@@ -11,7 +11,7 @@ import (
 // wideSpec has more tuples than a tally holds, and a cross.
 func wideSpec(name string, n int) GroupSpec {
 	s := GroupSpec{Name: name, Crosses: []CrossSpec{crossed("c", 0, 1)}}
-	for i := 0; i < n; i++ {
+	for i := range n {
 		s.Points = append(s.Points, PointSpec{ItemSpec: named(fmt.Sprint("p", i)), Bins: bins(30)})
 	}
 	return s
@@ -34,7 +34,7 @@ func TestTalliesCountWhatSamplesHit(t *testing.T) {
 		want := map[string]uint64{}
 		got := hitsOf(t, func() {
 			sample := make([]int, tt.points)
-			for k := 0; k < 2000; k++ {
+			for k := range 2000 {
 				for i := range sample {
 					sample[i] = rng.Intn(tt.bins)
 					want[fmt.Sprintf("point p%d: %c", i, 'A'+sample[i])]++
@@ -56,7 +56,7 @@ func TestTalliesAreOfOneRun(t *testing.T) {
 	g := DeclareGroup(wideSpec("tally runs", 2))
 	for _, n := range []int{3, 1, 2} {
 		got := hitsOf(t, func() {
-			for i := 0; i < n; i++ {
+			for range n {
 				g.Sample(0, 0, 1, 2)
 			}
 		})
@@ -69,7 +69,7 @@ func TestTalliedNeverFailsEachTime(t *testing.T) {
 	g := DeclareGroup(nodeSpec("tally never"))
 	failed := 0
 	hits := hitsOf(t, func() {
-		for i := 0; i < 3; i++ {
+		for range 3 {
 			func() {
 				defer func() {
 					if _, ok := recover().(*Violation); ok {

@@ -5,6 +5,7 @@ package ijon
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -45,9 +46,9 @@ func hashedText(text string) hashed { return hashed{plain: text, last: text} }
 const maxNotes = 1 << 16
 
 // note remembers that out is the hash h with v folded in.
-func note(h, out uint64, v interface{}) { asideUnlessHeard(func() { takeNote(h, out, v) }) }
+func note(h, out uint64, v any) { asideUnlessHeard(func() { takeNote(h, out, v) }) }
 
-func takeNote(h, out uint64, v interface{}) {
+func takeNote(h, out uint64, v any) {
 	notes.Lock()
 	defer notes.Unlock()
 	if notes.text == nil || len(notes.text) == maxNotes {
@@ -151,10 +152,8 @@ func Show(operand string, hash uint64) bool {
 	text := operand + " = " + valuesOf(hash)
 	shown.Lock()
 	defer shown.Unlock()
-	for _, known := range shown.list {
-		if known == text {
-			return true
-		}
+	if slices.Contains(shown.list, text) {
+		return true
 	}
 	shown.list = append(shown.list, text)
 	return true
@@ -183,13 +182,13 @@ func Tracing() bool { return trace != nil }
 //	lost 3->1 MsgApp Term:2       or never does
 //	node 1: Follower, leader 3    what 1 believes from now on
 //	node 1 restarts               what it does
-func Logf(format string, args ...interface{}) {
+func Logf(format string, args ...any) {
 	if trace != nil {
 		tracef(format, args...)
 	}
 }
 
-func tracef(format string, args ...interface{}) {
+func tracef(format string, args ...any) {
 	if raceEnabled {
 		defer Hide()()
 	}

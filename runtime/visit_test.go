@@ -153,7 +153,7 @@ func TestGuessedGroupsHaveABudget(t *testing.T) {
 		{"the next period", true, 2, 0, samplesPerPeriod},
 	} {
 		injected.Guessed, period, *heard = c.guessed, c.period, 0
-		for i := 0; i < 100; i++ {
+		for range 100 {
 			visitedGroup.Sample(1, 0, c.bin)
 		}
 		if *heard != c.want {

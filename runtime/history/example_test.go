@@ -9,7 +9,7 @@ import (
 )
 
 // violated stands in for the Violated method of a cluster.
-func violated(check, format string, args ...interface{}) {
+func violated(check, format string, args ...any) {
 	fmt.Printf("violated: %s: %s\n", check, fmt.Sprintf(format, args...))
 }
 

@@ -15,7 +15,7 @@ func (c Change) String() string { return fmt.Sprintf("%s=%q", c.Key, c.Value) }
 // A History holds the changes that watches received and the responses that must match
 // them.
 type History struct {
-	violated func(check, format string, args ...interface{})
+	violated func(check, format string, args ...any)
 	changes  map[int64][]Change
 	answers  []Change
 
@@ -26,7 +26,7 @@ type History struct {
 
 // New returns the history of a store that is empty at the given revision. It calls
 // violated as soon as a guarantee is broken.
-func New(empty int64, violated func(check, format string, args ...interface{})) *History {
+func New(empty int64, violated func(check, format string, args ...any)) *History {
 	return &History{violated: violated, changes: map[int64][]Change{}, empty: empty, complete: empty, newest: empty}
 }
 

@@ -47,7 +47,7 @@ func TestPromises(t *testing.T) {
 			`revision 3 is [x="b"] for one watch and [x="z"] for another`},
 	} {
 		var broken []string
-		h := New(1, func(_, format string, args ...interface{}) { broken = append(broken, fmt.Sprintf(format, args...)) })
+		h := New(1, func(_, format string, args ...any) { broken = append(broken, fmt.Sprintf(format, args...)) })
 		w := h.Watch(2)
 		w.Got(a, b)
 		test.do(h, w)

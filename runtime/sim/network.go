@@ -39,7 +39,7 @@ func (w *Network) size(n int) {
 }
 
 // CopyFrom makes w a copy of src, cloning each message and reusing w's memory.
-func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
+func (w *Network) CopyFrom(src *Network, clone func(any) any) {
 	w.empty()
 	w.size(src.n)
 	w.cut, w.inFlight = src.cut, src.inFlight
@@ -54,7 +54,7 @@ func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
 
 // Send queues a message on a link and reports whether it was accepted. It drops the
 // message if the link is partitioned or full.
-func (w *Network) Send(from, to int, msg interface{}) bool {
+func (w *Network) Send(from, to int, msg any) bool {
 	if !w.Accepts(from, to) {
 		if narrate.On() {
 			narrate.Message(narrate.Refuse, w.n, from, to, msg)
@@ -79,7 +79,7 @@ func (w *Network) InFlight() int { return w.inFlight }
 func (w *Network) Waiting(from, to int) int { return w.queues[from*w.n+to].len() }
 
 // Visit calls f for each queued message, link by link, oldest first.
-func (w *Network) Visit(f func(from, to int, msg interface{})) {
+func (w *Network) Visit(f func(from, to int, msg any)) {
 	for l := 0; l < w.n*w.n; l++ {
 		q := &w.queues[l]
 		for i := q.head; i < len(q.msgs); i++ {
@@ -116,7 +116,7 @@ func (w *Network) Link(link int) (from, to int) { return link / w.n, link % w.n 
 
 // Take removes the first message of a link, to be delivered or dropped. It
 // returns nil if there is none.
-func (w *Network) Take(link int) interface{} {
+func (w *Network) Take(link int) any {
 	q := &w.queues[link]
 	if q.len() == 0 {
 		return nil
@@ -129,7 +129,7 @@ func (w *Network) Take(link int) interface{} {
 }
 
 // Duplicate puts clone(the first message of a link) after the last one.
-func (w *Network) Duplicate(link int, clone func(interface{}) interface{}) {
+func (w *Network) Duplicate(link int, clone func(any) any) {
 	q := &w.queues[link]
 	if n := q.len(); n == 0 || n >= MaxQueue+w.extra {
 		return
@@ -194,13 +194,13 @@ func (w *Network) empty() {
 
 // A queue is a first-in, first-out list that reuses its memory.
 type queue struct {
-	msgs []interface{}
+	msgs []any
 	head int
 }
 
 func (q *queue) len() int { return len(q.msgs) - q.head }
 
-func (q *queue) push(msg interface{}) {
+func (q *queue) push(msg any) {
 	if q.head > 0 && len(q.msgs) == cap(q.msgs) {
 		n := copy(q.msgs, q.msgs[q.head:])
 		for i := n; i < len(q.msgs); i++ { // or else these would keep their messages alive after the run
@@ -211,7 +211,7 @@ func (q *queue) push(msg interface{}) {
 	q.msgs = append(q.msgs, msg)
 }
 
-func (q *queue) pop() interface{} {
+func (q *queue) pop() any {
 	msg := q.msgs[q.head]
 	q.msgs[q.head] = nil
 	if q.head++; q.head == len(q.msgs) {

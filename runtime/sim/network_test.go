@@ -22,7 +22,7 @@ func wire() *Network {
 
 func (w *Network) show() string {
 	var s []string
-	w.Visit(func(from, to int, msg interface{}) {
+	w.Visit(func(from, to int, msg any) {
 		s = append(s, fmt.Sprintf("%d%d%v", from, to, msg))
 	})
 	return strings.Join(s, " ")
@@ -42,7 +42,7 @@ func TestOperators(t *testing.T) {
 			}
 		}, "20x"},
 		{"duplicate", func(w *Network) {
-			w.Duplicate(link01, func(m interface{}) interface{} { return m.(string) + "'" })
+			w.Duplicate(link01, func(m any) any { return m.(string) + "'" })
 		}, "01a 01b 01c 01a' 20x"},
 		{"duplicate nothing", func(w *Network) { w.Duplicate(2, nil) }, "01a 01b 01c 20x"},
 		{"reorder", func(w *Network) { w.Reorder(link01, 1) }, "01b 01a 01c 20x"},
@@ -108,7 +108,7 @@ func TestLinksAreFoundFromANumberOn(t *testing.T) {
 func TestAFullQueueLoses(t *testing.T) {
 	w := &Network{}
 	w.Reset(2)
-	for i := 0; i < MaxQueue; i++ {
+	for i := range MaxQueue {
 		if !w.Send(0, 1, i) {
 			t.Fatalf("message %d is lost", i)
 		}
@@ -116,7 +116,7 @@ func TestAFullQueueLoses(t *testing.T) {
 	if w.Accepts(0, 1) || w.Send(0, 1, MaxQueue) {
 		t.Error("a full queue takes another message")
 	}
-	for i := 0; i < MaxQueue; i++ { // and keeps the order while it wraps
+	for i := range MaxQueue { // and keeps the order while it wraps
 		if got := w.Take(1); got != i {
 			t.Fatalf("took %v, want %d", got, i)
 		}
@@ -130,7 +130,7 @@ func TestAFullQueueLoses(t *testing.T) {
 func BenchmarkNetwork(b *testing.B) {
 	w := &Network{}
 	w.Reset(5)
-	var msg interface{} = w
+	var msg any = w
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		w.Send(i%5, (i+1)%5, msg)
@@ -147,7 +147,7 @@ func TestCopyFrom(t *testing.T) {
 	copied := &Network{}
 	copied.Reset(5)
 	copied.Send(4, 3, "old")
-	copied.CopyFrom(w, func(m interface{}) interface{} { return m.(string) + "'" })
+	copied.CopyFrom(w, func(m any) any { return m.(string) + "'" })
 	w.Send(2, 1, "y")
 	w.Heal()
 	if got, want := copied.show(), "01b' 01c' 20x'"; got != want || copied.InFlight() != 3 {
@@ -163,8 +163,8 @@ func TestCopyFrom(t *testing.T) {
 
 // TestQueueForgetsMessages takes some messages early, so that the others move to the front of the queue's memory.
 func TestQueueForgetsMessages(t *testing.T) {
-	q := queue{msgs: make([]interface{}, 0, 4)}
-	for i := 0; i < 4; i++ {
+	q := queue{msgs: make([]any, 0, 4)}
+	for i := range 4 {
 		q.push(i)
 	}
 	q.pop()

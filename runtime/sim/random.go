@@ -22,7 +22,7 @@ func Random(rng *rand.Rand, l ijon.Layout, events int, buf []byte) []byte {
 	fill(rng, buf)
 	var limits [256]int
 	total := swarm(rng, l.Kinds, limits[:])
-	for i := 0; i < events; i++ {
+	for i := range events {
 		buf[l.Header+i*l.Record] = pick(limits[:len(l.Kinds)], rng.Intn(total))
 	}
 	return buf

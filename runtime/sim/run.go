@@ -38,11 +38,11 @@ type Saver interface {
 
 	// Save returns a snapshot between two events. It may reuse the memory of old, which is
 	// a discarded snapshot or nil.
-	Save(old interface{}) interface{}
+	Save(old any) any
 
 	// Load restores a snapshot from this or another run, without modifying it. See
 	// [ijon.System].
-	Load(state interface{})
+	Load(state any)
 }
 
 // A Violation is an oracle that did not hold.
@@ -126,7 +126,7 @@ func Fuzz(f *testing.F, format *Format, h Harness) {
 // T is the part of testing.TB that Run needs.
 type T interface {
 	Helper()
-	Fatalf(format string, args ...interface{})
+	Fatalf(format string, args ...any)
 }
 
 // Run plays an input and fails the test if an oracle is violated. It is for a fuzz

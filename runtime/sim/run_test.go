@@ -20,7 +20,7 @@ type recorder struct {
 	config []byte
 }
 
-func (r *recorder) note(format string, args ...interface{}) {
+func (r *recorder) note(format string, args ...any) {
 	r.log = append(r.log, fmt.Sprintf(format, args...))
 }
 
@@ -148,9 +148,9 @@ type saver struct{ recorder }
 
 func (s *saver) CanSave() bool { return true }
 
-func (s *saver) Save(interface{}) interface{} { return append([]string(nil), s.log...) }
+func (s *saver) Save(any) any { return append([]string(nil), s.log...) }
 
-func (s *saver) Load(state interface{}) {
+func (s *saver) Load(state any) {
 	s.log = append([]string(nil), state.([]string)...)
 	s.note("load")
 }
@@ -163,7 +163,7 @@ func TestPlayGoesOnFromASavedState(t *testing.T) {
 	s := new(saver)
 	p := NewPlayer(f, s)
 	input := f.Header(1, 7)
-	for i := byte(0); i < 3; i++ {
+	for i := range byte(3) {
 		input = f.Append(input, Event{A: i})
 	}
 	var state ijon.Saved

@@ -71,13 +71,13 @@ func TestRandomMixesKindsByWeight(t *testing.T) {
 	l := twoKinds.Layout()
 	count, without := [2]int{}, [2]int{}
 	var buf []byte
-	for i := 0; i < 2000; i++ {
+	for range 2000 {
 		buf = Random(rng, l, 50, buf)
 		if len(buf) != l.Header+50*l.Record {
 			t.Fatalf("%d bytes", len(buf))
 		}
 		seen := [2]int{}
-		for k := 0; k < 50; k++ {
+		for k := range 50 {
 			seen[twoKinds.Event(buf, k).Kind]++
 		}
 		for k := range seen {
@@ -99,9 +99,9 @@ func TestRandomMixesKindsByWeight(t *testing.T) {
 func TestRandomWithoutWeights(t *testing.T) {
 	f := Format{Kinds: []ijon.Kind{{Name: "a"}, {Name: "b"}, {Name: "never", Weight: -1}}}
 	var seen [3]int
-	for seed := int64(0); seed < 50; seed++ {
+	for seed := range int64(50) {
 		data := Random(rand.New(rand.NewSource(seed)), f.Layout(), 20, nil)
-		for i := 0; i < 20; i++ {
+		for i := range 20 {
 			seen[f.Event(data, i).Kind]++
 		}
 	}

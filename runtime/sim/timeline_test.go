@@ -87,7 +87,7 @@ func TestEventsSayWhatTheyDid(t *testing.T) {
 			"a->b mine; lost a->b m; lost a->#2 m"},
 		{"faults", scripted{
 			{"heal", w.Heal},
-			{"duplicate", func() { w.Send(0, 1, "m"); w.Duplicate(1, func(m interface{}) interface{} { return m }) }},
+			{"duplicate", func() { w.Send(0, 1, "m"); w.Duplicate(1, func(m any) any { return m }) }},
 			{"reorder", func() { w.Reorder(1, 1) }},
 			{"partition", func() { w.Partition(1, ^uint32(1)); w.Partition(^uint32(1), 1) }},
 			{"send", func() { w.Send(0, 2, "n") }},
@@ -111,7 +111,7 @@ func (drawing) String() string {
 }
 
 func TestDescribingLeavesRandomNumbers(t *testing.T) {
-	next := func(msg interface{}) uint64 {
+	next := func(msg any) uint64 {
 		var w Network
 		w.Reset(2)
 		scripted{{"deliver", func() { w.Send(0, 1, msg); w.Take(1) }}}.narrated()

@@ -5,6 +5,7 @@ package afl
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -76,10 +77,8 @@ func oneOf(name string, words ...string) (string, error) {
 	if value == "" {
 		return words[0], nil
 	}
-	for _, w := range words {
-		if value == w {
-			return value, nil
-		}
+	if slices.Contains(words, value) {
+		return value, nil
 	}
 	return "", fmt.Errorf("%s=%s: no such thing (write one of %s)", name, value, strings.Join(words, ", "))
 }
@@ -90,7 +89,7 @@ func (s *Settings) parseFeedback() error {
 	if !ok {
 		list = "edges,set,bins,levels,slots"
 	}
-	for _, word := range strings.Split(list, ",") {
+	for word := range strings.SplitSeq(list, ",") {
 		on := channels[word]
 		if on == nil {
 			return fmt.Errorf("%s=%s: no channel %q (write a list out of edges, set, bins, levels, slots)", EnvFeedback, list, word)

@@ -104,7 +104,7 @@ const (
 
 // start gets a child that is there for its first run.
 func (s *supervisor) start(form string) error {
-	for n := 0; n < startMost; n++ {
+	for range startMost {
 		atomic.StoreUint32(&s.shared.phase, starting)
 		if err := s.breed(form); err != nil {
 			return err

@@ -70,7 +70,7 @@ func programs(pid int) (paths []string) {
 	if err != nil {
 		return nil
 	}
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		at := strings.IndexByte(line, '/')
 		if at < 0 || !strings.HasPrefix(filepath.Base(line[at:]), "afl-") {
 			continue

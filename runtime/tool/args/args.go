@@ -16,21 +16,21 @@ type Signature []string
 
 // types are the parameter types that testing.F.Fuzz allows.
 var types = map[string]reflect.Type{
-	"[]byte":  reflect.TypeOf([]byte(nil)),
-	"string":  reflect.TypeOf(""),
-	"bool":    reflect.TypeOf(false),
-	"int":     reflect.TypeOf(int(0)),
-	"int8":    reflect.TypeOf(int8(0)),
-	"int16":   reflect.TypeOf(int16(0)),
-	"int32":   reflect.TypeOf(int32(0)),
-	"int64":   reflect.TypeOf(int64(0)),
-	"uint":    reflect.TypeOf(uint(0)),
-	"uint8":   reflect.TypeOf(uint8(0)),
-	"uint16":  reflect.TypeOf(uint16(0)),
-	"uint32":  reflect.TypeOf(uint32(0)),
-	"uint64":  reflect.TypeOf(uint64(0)),
-	"float32": reflect.TypeOf(float32(0)),
-	"float64": reflect.TypeOf(float64(0)),
+	"[]byte":  reflect.TypeFor[[]byte](),
+	"string":  reflect.TypeFor[string](),
+	"bool":    reflect.TypeFor[bool](),
+	"int":     reflect.TypeFor[int](),
+	"int8":    reflect.TypeFor[int8](),
+	"int16":   reflect.TypeFor[int16](),
+	"int32":   reflect.TypeFor[int32](),
+	"int64":   reflect.TypeFor[int64](),
+	"uint":    reflect.TypeFor[uint](),
+	"uint8":   reflect.TypeFor[uint8](),
+	"uint16":  reflect.TypeFor[uint16](),
+	"uint32":  reflect.TypeFor[uint32](),
+	"uint64":  reflect.TypeFor[uint64](),
+	"float32": reflect.TypeFor[float32](),
+	"float64": reflect.TypeFor[float64](),
 }
 
 // widths are the bytes of a scalar in the flat form.
@@ -42,7 +42,7 @@ var widths = map[string]int{
 // maxPart is the longest string or slice that is not the last one.
 const maxPart = math.MaxUint16
 
-var testingT = reflect.TypeOf((*testing.T)(nil))
+var testingT = reflect.TypeFor[*testing.T]()
 
 // Of is the signature of a fuzz function, func(*testing.T, ...).
 func Of(fn reflect.Type) (Signature, error) {

@@ -17,7 +17,7 @@ import (
 func every(*testing.T, string, bool, int, int8, int16, int32, int64, []byte, uint, uint8, uint16, uint32, uint64, float32, float64, string) {
 }
 
-func signature(t testing.TB, fn interface{}) Signature {
+func signature(t testing.TB, fn any) Signature {
 	t.Helper()
 	s, err := Of(reflect.TypeOf(fn))
 	if err != nil {
@@ -50,7 +50,7 @@ func TestScalarsStandFirst(t *testing.T) {
 func TestAnyBytesDecodeAndSurviveTheTrip(t *testing.T) {
 	s := signature(t, every)
 	r := rand.New(rand.NewSource(int64(testseed.Of(1))))
-	for n := 0; n < 2000; n++ {
+	for range 2000 {
 		flat := make([]byte, r.Intn(120))
 		r.Read(flat)
 		v := s.Values(flat, nil)
@@ -70,7 +70,7 @@ func TestAnyBytesDecodeAndSurviveTheTrip(t *testing.T) {
 
 func TestOfRejects(t *testing.T) {
 	type mine string
-	for _, fn := range []interface{}{
+	for _, fn := range []any{
 		nil, 1, func() {}, func(*testing.T) {}, func(*testing.B, int) {}, func(*testing.T, int) int { return 0 },
 		func(*testing.T, mine) {}, func(*testing.T, []string) {}, func(*testing.T, complex128) {}, func(*testing.T, ...byte) {},
 	} {
@@ -98,7 +98,7 @@ func TestFlatRejects(t *testing.T) {
 func TestParseGoFile(t *testing.T) {
 	for _, c := range []struct {
 		line, name string
-		value      interface{}
+		value      any
 	}{
 		{`[]byte("\x00a")`, "[]byte", []byte("\x00a")},
 		{"string(`raw`)", "string", "raw"},

@@ -99,7 +99,7 @@ func NoteOf(file []byte) (n Note) {
 	if !bytes.HasPrefix(file, []byte(goHeader)) || !strings.HasPrefix(comment, noteStart) {
 		return n
 	}
-	for _, part := range strings.Split(comment[len(noteStart):], ";") {
+	for part := range strings.SplitSeq(comment[len(noteStart):], ";") {
 		n.read(strings.TrimSpace(part))
 	}
 	return n

@@ -205,7 +205,7 @@ func addOnFullDisk(dir string) {
 // A writer killed at any moment leaves a directory that loads.
 func TestKilledWriter(t *testing.T) {
 	dir := t.TempDir()
-	for round := 0; round < 5; round++ {
+	for range 5 {
 		cmd := rerun("forever", dir)
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
@@ -233,7 +233,7 @@ func TestKilledWriter(t *testing.T) {
 
 func addForever(dir string) {
 	for i := 0; ; i++ {
-		data := bytes.Repeat([]byte(fmt.Sprint(os.Getpid(), i)), 1000)
+		data := bytes.Repeat(fmt.Append(nil, os.Getpid(), i), 1000)
 		if _, _, err := Add(dir, data); err != nil {
 			fmt.Println(err)
 			os.Exit(1)
@@ -293,7 +293,7 @@ func BenchmarkAddNew(b *testing.B) {
 
 func BenchmarkLoad1000(b *testing.B) {
 	dir, data := b.TempDir(), make([]byte, 4096)
-	for i := 0; i < 1000; i++ {
+	for i := range 1000 {
 		data[0], data[1] = byte(i), byte(i>>8)
 		if _, _, err := Add(dir, data); err != nil {
 			b.Fatal(err)

@@ -82,7 +82,7 @@ func (f Frame) name() string {
 // isPhrase reports whether a name is one of the space-separated words, followed by nothing but qualifiers.
 // For example, "assertnoerror" is the word "assert" with the qualifiers "no" and "error".
 func isPhrase(name, words string) bool {
-	for _, word := range strings.Fields(words) {
+	for word := range strings.FieldsSeq(words) {
 		if name == word || strings.HasPrefix(name, word) && isPhrase(name[len(word):], qualifiers) {
 			return true
 		}

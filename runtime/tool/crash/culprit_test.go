@@ -32,7 +32,7 @@ func TestCulprit(t *testing.T) {
 		{invalid, "m.assert m.Commit", "m.assert"},
 	} {
 		report := "panic: " + c.message + "\n\ngoroutine 1 [running]:\n"
-		for _, call := range strings.Fields(c.calls) {
+		for call := range strings.FieldsSeq(c.calls) {
 			report += call + "(...)\n\t/src/f.go:7 +0x1d\n"
 		}
 		if got := strings.TrimSuffix(Culprit(report), " (f.go:7)"); got != c.want {

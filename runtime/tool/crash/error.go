@@ -64,8 +64,8 @@ func (r Resource) heading() string {
 func printedIn(text string) error {
 	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, Execution, Harness} {
 		heading := lack.heading() + ": "
-		if i := strings.Index(text, heading); i >= 0 {
-			detail := strings.TrimSpace(text[i+len(heading):])
+		if _, after, ok := strings.Cut(text, heading); ok {
+			detail := strings.TrimSpace(after)
 			return &Error{Lack: lack, Detail: strings.TrimSuffix(detail, "\nFAIL")} // of package testing
 		}
 	}

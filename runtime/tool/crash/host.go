@@ -19,9 +19,9 @@ func OOMKills() (n uint64) {
 }
 
 // scanAfter scans what follows a label. Values that are not there stay as they are.
-func scanAfter(text, label, format string, values ...interface{}) {
-	if i := strings.Index(text, label); i >= 0 {
-		fmt.Sscanf(text[i+len(label):], format, values...)
+func scanAfter(text, label, format string, values ...any) {
+	if _, after, ok := strings.Cut(text, label); ok {
+		fmt.Sscanf(after, format, values...)
 	}
 }
 
@@ -53,7 +53,7 @@ func Behind(text string) error {
 	if lackIn(text) == "" {
 		return nil
 	}
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if lack := lackIn(line); lack != "" && confirms(lack, line) {
 			return &Error{Lack: lack, Detail: strings.TrimSpace(line)}
 		}

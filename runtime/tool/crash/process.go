@@ -33,7 +33,7 @@ func WasKilled(pid int) bool {
 func BusyThread(pid int) int {
 	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid)) // none if it has ended
 	busiest, runnable := pid, map[int]int{}
-	for sample := 0; sample < 20; sample++ {
+	for range 20 {
 		for _, thread := range threads {
 			id, _ := strconv.Atoi(thread.Name())
 			if fields := statOf(id); len(fields) > 0 && fields[statState] == "R" {

@@ -51,7 +51,7 @@ func (r Race) Key() string {
 func (r Race) Brief() string {
 	var lines []string
 	numbers := map[string]string{}
-	for _, part := range strings.Split(strings.TrimPrefix(r.Text, raceTitle), "\n\n") {
+	for part := range strings.SplitSeq(strings.TrimPrefix(r.Text, raceTitle), "\n\n") {
 		lines = append(lines, "", renumber(firstLine(part), numbers))
 		for _, f := range Frames(part) {
 			if f.Own() {
@@ -66,7 +66,7 @@ func (r Race) Brief() string {
 // renumber rewrites a line like "Read at 0x00c000012345 by goroutine 13:". Goroutines count from 1.
 func renumber(line string, numbers map[string]string) string {
 	var words []string
-	for _, word := range strings.Fields(strings.TrimSuffix(line, ":")) {
+	for word := range strings.FieldsSeq(strings.TrimSuffix(line, ":")) {
 		switch last := len(words) - 1; {
 		case last >= 0 && words[last] == "at" && strings.HasPrefix(word, "0x"):
 			words = words[:last]

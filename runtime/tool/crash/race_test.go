@@ -10,7 +10,7 @@ import (
 // raceReport returns what the detector prints for two stacks, each a list of functions.
 func raceReport(first, previous string) string {
 	stack := func(functions string) (text string) {
-		for _, f := range strings.Fields(functions) {
+		for f := range strings.FieldsSeq(functions) {
 			text += "  " + f + "()\n      /src/m.go:12 +0x1d\n"
 		}
 		return text

@@ -29,7 +29,7 @@ func Report(output string) string {
 }
 
 func beginsReport(line string) bool {
-	if name := strings.TrimPrefix(line, "SIG"); name != line {
+	if name, ok := strings.CutPrefix(line, "SIG"); ok {
 		rest := strings.TrimLeft(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
 		return rest != name && strings.HasPrefix(rest, ": ")
 	}
@@ -74,7 +74,7 @@ func Frames(stack string) (frames []Frame) {
 		if pos == "" {
 			continue
 		}
-		if name := strings.TrimPrefix(call, "created by "); name != call {
+		if name, ok := strings.CutPrefix(call, "created by "); ok {
 			frames = append(frames, Frame{before(name, " in goroutine "), pos, true})
 		} else if open := strings.LastIndexByte(call, '('); open > 0 && strings.HasSuffix(call, ")") {
 			frames = append(frames, Frame{call[:open], pos, false})
@@ -104,8 +104,8 @@ func firstLine(text string) string { return before(text, "\n") }
 
 // before returns the text before sep, or all of it.
 func before(text, sep string) string {
-	if i := strings.Index(text, sep); i >= 0 {
-		return text[:i]
+	if before0, _, ok := strings.Cut(text, sep); ok {
+		return before0
 	}
 	return text
 }

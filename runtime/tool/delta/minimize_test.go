@@ -110,7 +110,7 @@ func TestMinimizeRemovesEventsThatBelongTogether(t *testing.T) {
 func TestMinimizeStaysInItsBudget(t *testing.T) {
 	input := make([]byte, 400)
 	mutate.NewRNG(testseed.Of(5), 0, 0).Fill(input)
-	for budget := 0; budget < 60; budget++ {
+	for budget := range 60 {
 		calls := 0
 		last := input
 		got := Minimize(input, ijon.Layout{Header: 2, Record: 3}, budget, func(in []byte) bool {
@@ -129,7 +129,7 @@ func TestMinimizeStaysInItsBudget(t *testing.T) {
 
 func TestMinimizeShortInputs(t *testing.T) {
 	for _, l := range []ijon.Layout{{}, {Header: 4, Record: 3}, {Record: 1}} {
-		for n := 0; n < 12; n++ {
+		for n := range 12 {
 			input := bytes.Repeat([]byte{9}, n)
 			Minimize(input, l, 100, func([]byte) bool { return true })
 			if got := Minimize(input, l, 100, func([]byte) bool { return false }); !bytes.Equal(got, input) {

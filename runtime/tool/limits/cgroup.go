@@ -19,7 +19,7 @@ func (c counter) value() (int64, bool) {
 }
 
 func numberIn(text, key string) (int64, bool) {
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if fields := strings.Fields(strings.TrimPrefix(line, key+" ")); len(fields) > 0 && (key == "" || strings.HasPrefix(line, key+" ")) {
 			n, err := strconv.ParseInt(fields[0], 10, 64)
 			return n, err == nil

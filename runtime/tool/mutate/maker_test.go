@@ -5,7 +5,7 @@ package mutate
 import (
 	"bytes"
 	"fmt"
-	"sort"
+	"slices"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -40,7 +40,7 @@ func TestMadeInputsKeepTheirShape(t *testing.T) {
 		buf := back[:0:maxLen]
 		other := &Parent{Data: append([]byte(nil), m.Grow(m.Fresh(buf, 60), 60)...), NewAt: []int{3, 17, 60}}
 		other.Operands = []ijon.Operands{{A: uint64(other.Data[9]), B: 7}, {A: 1 << 40, B: 1 << 41}}
-		for n := 0; n < 20000; n++ {
+		for n := range 20000 {
 			switch n % 50 {
 			case 0:
 				buf = m.Fresh(buf, m.Lengths()[n%len(m.Lengths())])
@@ -67,7 +67,7 @@ func TestLongerInputsAreCut(t *testing.T) {
 	for name, m := range makers(NewRNG(testseed.Of(1), 0, 0), 100) {
 		long := make([]byte, 1000)
 		e := &Parent{Data: long}
-		for n := 0; n < 1000; n++ {
+		for range 1000 {
 			if got := m.Mutate(append(make([]byte, 0, 2000), long...), e, e); len(got) > 100 {
 				t.Fatalf("%s: mutated to %d bytes", name, len(got))
 			}
@@ -86,7 +86,7 @@ func TestScheduleMutationsAreEventAligned(t *testing.T) {
 	other := &Parent{Data: append([]byte(nil), s.Fresh(make([]byte, 0, 4000), 100)...), NewAt: []int{20, 80}}
 	s.parent, s.other = parent, other
 	known := make(map[string]bool)
-	for i := 0; i < 100; i++ {
+	for i := range 100 {
 		known[string(s.part(parent.Data, i, 1))] = true
 		known[string(s.part(other.Data, i, 1))] = true
 	}
@@ -94,7 +94,7 @@ func TestScheduleMutationsAreEventAligned(t *testing.T) {
 		"field": 1, "adjust": 1, "event": 1, "insert": 1, "retarget": 100, "extend": BurstMax,
 	}
 	for _, m := range s.mutators {
-		for n := 0; n < 300; n++ {
+		for range 300 {
 			child := m.change(append(make([]byte, 0, 4000), parent.Data...))
 			fresh := 0
 			for i := 0; i < s.Units(child); i++ {
@@ -119,7 +119,7 @@ func TestSplicesPreferProductiveWindows(t *testing.T) {
 	}
 	s.parent, s.other = None, other
 	ended := 0
-	for n := 0; n < 1000; n++ {
+	for range 1000 {
 		child := s.splice(append(make([]byte, 0, 1000), make([]byte, 20)...))
 		last := byte(0)
 		for _, b := range child {
@@ -140,7 +140,7 @@ func TestFreshSchedulesDrawKindsBySwarm(t *testing.T) {
 	s := newScheduler(NewRNG(testseed.Of(3), 0, 0), testLayout, 1<<16, Vocabulary{})
 	buf := make([]byte, 0, 1<<16)
 	mixes := make(map[string]int)
-	for n := 0; n < 400; n++ {
+	for range 400 {
 		buf = s.Fresh(buf, 200)
 		var count [4]int
 		for i := 0; i < s.Units(buf); i++ {
@@ -176,14 +176,14 @@ func TestRotate(t *testing.T) {
 
 func TestStreamsDiffer(t *testing.T) {
 	var all []uint64
-	for seed := uint64(0); seed < 3; seed++ {
-		for worker := 0; worker < 3; worker++ {
-			for restarts := 0; restarts < 3; restarts++ {
+	for seed := range uint64(3) {
+		for worker := range 3 {
+			for restarts := range 3 {
 				all = append(all, NewRNG(testseed.Of(seed), worker, restarts).Next())
 			}
 		}
 	}
-	sort.Slice(all, func(i, j int) bool { return all[i] < all[j] })
+	slices.Sort(all)
 	for i := 1; i < len(all); i++ {
 		if all[i] == all[i-1] {
 			t.Fatal("two workers have the same stream")
@@ -281,11 +281,11 @@ func TestRetargetRenamesNodes(t *testing.T) {
 func TestRetargetIsAlikeInAWindow(t *testing.T) {
 	s := newScheduler(NewRNG(testseed.Of(6), 0, 0), nodesLayout, 1000, Vocabulary{})
 	parent := []byte{3}
-	for n := 0; n < 20; n++ {
+	for n := range 20 {
 		parent = append(parent, 0, byte(n%2), 9)
 	}
 	wholly := 0
-	for n := 0; n < 5000; n++ {
+	for range 5000 {
 		child := s.retarget(append(make([]byte, 0, 1000), parent...))
 		moved := 0
 		for i := 0; i < s.Units(child); i++ {
@@ -310,10 +310,10 @@ func TestSwarmWithoutWeights(t *testing.T) {
 	r := NewRNG(testseed.Of(1), 0, 0)
 	s := newSwarm([]ijon.Kind{{Name: "a"}, {Name: "b"}, {Name: "never", Weight: -1}})
 	mixed := 0
-	for i := 0; i < 100; i++ {
+	for i := range 100 {
 		s.renew(r, nil)
 		var seen [3]int
-		for j := 0; j < 100; j++ {
+		for range 100 {
 			seen[s.kind(r)]++
 		}
 		if seen[2] > 0 {

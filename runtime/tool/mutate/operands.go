@@ -109,7 +109,7 @@ func (h *havoc) replacement(input []byte, find func(input, part []byte) int) (x 
 		return x, at, size
 	}
 	first := h.rng.Intn(forms)
-	for k := 0; k < forms; k++ {
+	for k := range forms {
 		if x := h.numbers(o, swapped, (first+k)%forms); x != nil {
 			if at := find(input, x.from); at >= 0 {
 				return x, at, len(x.from)

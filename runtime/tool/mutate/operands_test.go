@@ -44,7 +44,7 @@ func TestOperandsOfAScheduleStayInTheirEvent(t *testing.T) {
 	s.parent, s.other = &Parent{Operands: ijon.Run{}.Operands(nil)}, None
 	in := []byte("hhEABCEDEFEGHI")
 	replaced := false
-	for n := 0; n < 200; n++ {
+	for range 200 {
 		got := s.operands(append(make([]byte, 0, 100), in...))
 		if len(got) != len(in) || got[2] != 'E' || got[6] != 'E' || got[10] != 'E' {
 			t.Fatalf("%q", got)

@@ -20,7 +20,7 @@ func TestProbe(t *testing.T) {
 	const probes = 1000
 	m := New(NewRNG(testseed.Of(1), 0, 0), oneKind, 0, Vocabulary{})
 	redone, moved := 0, 0
-	for i := 0; i < probes; i++ {
+	for range probes {
 		input := m.Probe(append(make([]byte, 0, 200), "start"...), undone, []byte("m"))
 		if !bytes.HasPrefix(input, []byte("start")) {
 			t.Fatalf("%q has lost its start", input)

@@ -23,7 +23,7 @@ func TestLike(t *testing.T) {
 	}
 	header, mixture := 0, 0
 	const runs = 1000
-	for i := 0; i < runs; i++ {
+	for range runs {
 		input := s.Like(buf, r, 1000)
 		if input[0] == model[0] {
 			header++

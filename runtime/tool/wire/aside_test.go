@@ -32,7 +32,7 @@ func TestKnownSeesOnlyTheFailure(t *testing.T) {
 
 func TestAsidesAreBounded(t *testing.T) {
 	var all Asides
-	for i := 0; i < 3*MaxAsides; i++ {
+	for i := range 3 * MaxAsides {
 		a, _ := all.Of(Known, strconv.Itoa(i))
 		a.Runs++
 	}

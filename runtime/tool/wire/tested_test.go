@@ -34,7 +34,7 @@ func TestErrorsAreCountedWithoutTheirNumbers(t *testing.T) {
 	if want := []ErrorCount{{"entry 7 is missing", 4}, {"entry 7 is missing twice", 2}}; !reflect.DeepEqual(a.Errors, want) {
 		t.Errorf("got %v, want %v", a.Errors, want)
 	}
-	for i := 0; i < MaxErrors; i++ {
+	for i := range MaxErrors {
 		a.AddError(ErrorCount{fmt.Sprintf("%c failed", 'ä'+i), 1})
 	}
 	if last := a.Errors[len(a.Errors)-1]; len(a.Errors) != MaxErrors+1 || last != (ErrorCount{OtherErrors, 2}) {
@@ -44,7 +44,7 @@ func TestErrorsAreCountedWithoutTheirNumbers(t *testing.T) {
 
 func TestAccountsAddUpWhatWasTested(t *testing.T) {
 	var sum Account
-	for run := 0; run < 100; run++ {
+	for run := range 100 {
 		one := &Account{Machines: []string{"b", "a"}, Simulated: time.Second, LongestOutage: time.Duration(run%50) * time.Second}
 		check := one.Check("it is there")
 		if check.Runs, check.Answered["a"] = 1, 1; run == 7 { // a late answer to a client

@@ -359,7 +359,7 @@ func (o *Outcome) FormerText() string {
 }
 
 // Encode marshals v as one line.
-func Encode(v interface{}) ([]byte, error) {
+func Encode(v any) ([]byte, error) {
 	b, err := json.Marshal(v)
 	return append(b, '\n'), err
 }

@@ -37,7 +37,7 @@ func isAFLTarget(f *testing.F) bool {
 }
 
 // hostAFL makes the runs of a tool of AFL++ in the call for the first seed.
-func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e Engine) {
+func hostAFL(f *testing.F, fn any, signature args.Signature, e Engine) {
 	c := afl.Current()
 	tune(briefStack)
 	if err := limitMemory(c.MemLimit); err != nil {

@@ -4,7 +4,7 @@ package worker
 
 import (
 	"os"
-	"sort"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
@@ -95,7 +95,7 @@ func (w *Worker) CoverUntil(n int) {
 
 // covered is what the run in hand covers, a run of input after that many others.
 func (c *coverage) covered(input []byte, runs uint64) *wire.Covered {
-	sort.Slice(c.hit, func(i, j int) bool { return c.hit[i] < c.hit[j] })
+	slices.Sort(c.hit)
 	all := &wire.Covered{Name: corpus.Name(input), Bins: c.hit, First: c.first, Runs: runs}
 	if len(c.first) > 0 {
 		all.Input = input

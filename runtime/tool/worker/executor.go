@@ -31,7 +31,7 @@ func (r *runner) execute(input []byte) {
 	r.request.Input, r.request.Trace = input, ijon.Tracing()
 	r.outcome, r.aborted = r.executor.Run(&r.request)
 	for _, record := range r.outcome.Timeline {
-		for _, line := range strings.Split(record.String(), "\n") {
+		for line := range strings.SplitSeq(record.String(), "\n") {
 			ijon.Logf("%s", line)
 		}
 	}

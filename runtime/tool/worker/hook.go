@@ -25,7 +25,7 @@ const maxStack = 256 << 20
 
 // Hook returns what replaces f.Fuzz. Outside a campaign that is f.Fuzz. In one, f.Fuzz still creates
 // the *testing.T and reads the seeds, but the function that it calls is the worker.
-func Hook(f *testing.F, e Engine) func(interface{}) {
+func Hook(f *testing.F, e Engine) func(any) {
 	config, err := run.ReadConfig()
 	if err != nil {
 		f.Fatal(err)
@@ -34,20 +34,20 @@ func Hook(f *testing.F, e Engine) func(interface{}) {
 }
 
 // hook is Hook for a caller that has read the configuration.
-func hook(f *testing.F, e Engine, config wire.Config) func(interface{}) {
+func hook(f *testing.F, e Engine, config wire.Config) func(any) {
 	if isAFLTarget(f) {
-		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e) })
+		return hosted(f, func(fn any, signature args.Signature) { hostAFL(f, fn, signature, e) })
 	}
 	if config.Target != f.Name() {
 		if path := saved.OrphanedInput(f.Name()); path != "" && !saved.Skips() {
 			Fatal(f, saved.Unjudged(f, path+", whose fuzz function is renamed, deleted or behind a build tag"))
 		}
 		if e.Executor == nil && draw.Wanted() {
-			return hosted(f, func(fn interface{}, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
+			return hosted(f, func(fn any, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
 		}
 		return f.Fuzz
 	}
-	return hosted(f, func(fn interface{}, signature args.Signature) {
+	return hosted(f, func(fn any, signature args.Signature) {
 		link := openLink()
 		defer link.close()
 		if config.Mode == wire.Describe {
@@ -72,7 +72,7 @@ func hook(f *testing.F, e Engine, config wire.Config) func(interface{}) {
 }
 
 // asRun returns a function like fn, in which the code under test draws from the input as it does in a campaign.
-func asRun(fn interface{}, signature args.Signature) interface{} {
+func asRun(fn any, signature args.Signature) any {
 	return like(fn, func(t *testing.T, values []reflect.Value) {
 		flat, err := signature.Flat(values)
 		if err != nil {
@@ -85,8 +85,8 @@ func asRun(fn interface{}, signature args.Signature) interface{} {
 }
 
 // hosted gives the user's function to host, with its signature.
-func hosted(f *testing.F, host func(fn interface{}, signature args.Signature)) func(interface{}) {
-	return func(fn interface{}) {
+func hosted(f *testing.F, host func(fn any, signature args.Signature)) func(any) {
+	return func(fn any) {
 		signature, err := args.Of(reflect.TypeOf(fn))
 		if err != nil {
 			f.Fuzz(fn) // panics with testing's own words
@@ -126,7 +126,7 @@ func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.
 
 // atFirstSeed calls body in the place of the user's function for the first
 // seed. There is one.
-func atFirstSeed(f *testing.F, fn interface{}, body func(*testing.T)) {
+func atFirstSeed(f *testing.F, fn any, body func(*testing.T)) {
 	f.Add(zeros(reflect.TypeOf(fn))...)
 	done := false
 	f.Fuzz(like(fn, func(t *testing.T, _ []reflect.Value) {
@@ -148,7 +148,7 @@ func tune(stack int) {
 }
 
 // describe collects the seeds without running the user's code.
-func describe(f *testing.F, fn interface{}, signature args.Signature, link *Link) {
+func describe(f *testing.F, fn any, signature args.Signature, link *Link) {
 	d := &wire.Description{
 		Args:        signature,
 		Counters:    len(ijon.Counters()),
@@ -181,7 +181,7 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *Link
 }
 
 // like is a function of fn's type that calls body.
-func like(fn interface{}, body func(*testing.T, []reflect.Value)) interface{} {
+func like(fn any, body func(*testing.T, []reflect.Value)) any {
 	return reflect.MakeFunc(reflect.TypeOf(fn), func(in []reflect.Value) []reflect.Value {
 		body(in[0].Interface().(*testing.T), in[1:])
 		return nil
@@ -189,8 +189,8 @@ func like(fn interface{}, body func(*testing.T, []reflect.Value)) interface{} {
 }
 
 // zeros is one value of each parameter, so that there is at least one seed.
-func zeros(fn reflect.Type) []interface{} {
-	var values []interface{}
+func zeros(fn reflect.Type) []any {
+	var values []any
 	for i := 1; i < fn.NumIn(); i++ {
 		values = append(values, reflect.Zero(fn.In(i)).Interface())
 	}
@@ -198,7 +198,7 @@ func zeros(fn reflect.Type) []interface{} {
 }
 
 // caller is the user's function on flat bytes.
-func caller(fn interface{}, signature args.Signature) func(*testing.T, []byte) {
+func caller(fn any, signature args.Signature) func(*testing.T, []byte) {
 	if direct, ok := fn.(func(*testing.T, []byte)); ok {
 		return direct
 	}

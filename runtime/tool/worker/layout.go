@@ -35,7 +35,7 @@ func nodesOf(l ijon.Layout) *wire.Nodes {
 		}
 	}
 	r := mutate.NewRNG(0, 0, 0)
-	for n := 0; n < headersTried; n++ {
+	for range headersTried {
 		r.Fill(header)
 		if l.Nodes(header) != table.Of[header[table.At]] {
 			return nil

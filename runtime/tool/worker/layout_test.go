@@ -27,7 +27,7 @@ func TestLayoutsAreData(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := data.Declared()
-	for v := byte(0); v < 8; v++ {
+	for v := range byte(8) {
 		if header := []byte{7, v, 9}; got.Nodes(header) != want.Nodes(header) {
 			t.Errorf("%v: %d nodes", header, got.Nodes(header))
 		}

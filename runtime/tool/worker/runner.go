@@ -107,7 +107,7 @@ func (r *runner) loop(host *testing.T, m mode) (err error) {
 // batch makes runs with t until one of them leaves a trace in it.
 func (r *runner) batch(t *testing.T, m mode) {
 	in := inspect(t)
-	for n := 0; n < maxBatch; n++ {
+	for range maxBatch {
 		input, more := m.next()
 		if !more {
 			r.last = true

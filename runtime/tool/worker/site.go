@@ -85,7 +85,7 @@ func logged(output string) string {
 }
 
 // describePanic is the text of a panic value, as the runtime prints it.
-func describePanic(value interface{}) (text string) {
+func describePanic(value any) (text string) {
 	defer func() {
 		if recover() != nil {
 			text = fmt.Sprintf("(%T)", value) // its own method panics

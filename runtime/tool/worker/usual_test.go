@@ -20,13 +20,13 @@ func TestAnEarlyLivelockDoesNotBecomeUsual(t *testing.T) {
 
 func TestWhatIsAlwaysCostlyBecomesUsual(t *testing.T) {
 	var u usualWork
-	for i := 0; i < usualRuns; i++ {
+	for range usualRuns {
 		u.add(1)
 	}
 	if times := u.add(100); times != 100 {
 		t.Errorf("the first is worth %v usual runs, want 100", times)
 	}
-	for i := 0; i < usualRuns; i++ {
+	for range usualRuns {
 		u.add(100)
 	}
 	if times := u.add(100); times != 1 {

@@ -63,7 +63,7 @@ func newArms(guides channels, f floors) *arms {
 	}
 	var parts []part
 	floor := [numArms]float64{armRandom: f.random, armArchive: f.archive, armEdges: f.edges, armSet: f.other, armMax: f.other}
-	for which := armRandom; which < numArms; which++ {
+	for which := range numArms {
 		if on[which] {
 			a.which[len(parts)] = which
 			parts = append(parts, part{name: armNames[which], floor: floor[which]})

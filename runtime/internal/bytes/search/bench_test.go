@@ -94,7 +94,7 @@ func hostTest(b *testing.B, f func(*testing.T)) {
 func BenchmarkCharge(b *testing.B) {
 	n := newNotes(feedback.NewNotes(""), channels{channelMax: true})
 	n.keep(false)
-	for k := 0; k < 100; k++ {
+	for k := range 100 {
 		n.because(ijon.Declare(ijon.VerbMax, fmt.Sprint("charged ", k)))
 	}
 	n.kept()

@@ -4,6 +4,7 @@ package search
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -63,7 +64,7 @@ func steps(bins []ijon.Bin) [][]uint16 {
 	number := make(map[string]uint16)
 	out := make([][]uint16, len(bins))
 	for k, b := range bins {
-		for _, name := range strings.Split(b.Name, "=>") {
+		for name := range strings.SplitSeq(b.Name, "=>") {
 			name = strings.TrimSpace(name)
 			if at := strings.IndexByte(name, '['); at > 0 {
 				name = name[:at] // a repetition
@@ -117,10 +118,8 @@ func remaining(to, from []uint16) int {
 			return 2 * (len(to) - n)
 		}
 	}
-	for _, state := range from {
-		if state == to[0] {
-			return 2*len(to) - 1
-		}
+	if slices.Contains(from, to[0]) {
+		return 2*len(to) - 1
 	}
 	return apart
 }
@@ -142,7 +141,7 @@ const (
 // towards draws a hole of some item, and returns a cell near to it; nil if there are no
 // holes, or no cells near to those that were drawn.
 func (a *archive) towards(r *mutate.RNG) (near *cell, of *item, hole int32) {
-	for n := 0; n < holeDraws; n++ {
+	for range holeDraws {
 		i := a.items.drawItem(r)
 		if i == nil {
 			break

@@ -22,8 +22,8 @@ func testItems() []ijon.Item {
 		return bins
 	}
 	cross := ijon.Item{Kind: "cross"}
-	for a := 0; a < 3; a++ {
-		for b := 0; b < 2; b++ {
+	for a := range 3 {
+		for b := range 2 {
 			cross.Bins = append(cross.Bins, ijon.Bin{Name: fmt.Sprint(a, "*", b), At: []int{a, b}})
 		}
 	}
@@ -101,14 +101,14 @@ func TestHolesAreDrawnByWeight(t *testing.T) {
 	for _, i := range []int{0, 6} {
 		g.reach(i)
 	}
-	for bin := uint64(0); bin < 5; bin++ {
+	for bin := range uint64(5) {
 		hit(g, bin, 1)
 	}
 	if got := fmt.Sprint(g.all[0].holes); got != "[5]" {
 		t.Errorf("holes of the cross: %s", got)
 	}
 	r, drawn := mutate.NewRNG(testseed.Of(1), 0, 0), map[string]int{}
-	for n := 0; n < 8000; n++ {
+	for range 8000 {
 		drawn[g.drawItem(r).kind]++
 	}
 	if n := drawn["cross"]; n < 4800 || n > 5200 { // of 5 + 3 parts
@@ -141,7 +141,7 @@ func TestTowardsIsTheRarestOfTheNearest(t *testing.T) {
 		a.learn(ijon.Touch{ID: ijon.FirstItem, Element: uint64(binElements + bin)}, nil)
 		a.cells[len(a.cells)-1].visits = visits
 	}
-	for bin := uint64(0); bin < 5; bin++ {
+	for bin := range uint64(5) {
 		hit(g, bin, 1) // but 2*1
 	}
 	if c, _, _ := a.towards(mutate.NewRNG(testseed.Of(1), 0, 0)); c == nil || c.visits != 20 || c.picks != 1 {

@@ -54,7 +54,7 @@ func TestAnItemIsMutedForAWindow(t *testing.T) {
 
 func TestWhatDoesNotGuideIsNotMuted(t *testing.T) {
 	n := newNotes(feedback.NewNotes(""), channels{channelEdges: true})
-	for run := 0; run < 4*muteWindow; run++ {
+	for range 4 * muteWindow {
 		n.begin()
 		n.admit(channelMax, loudMax)
 		n.value(loudMax)

@@ -51,7 +51,7 @@ type row struct {
 // pick is the entry picked least of four drawn ones; the newest if several are.
 func (f *row) pick(r *mutate.RNG) *entry {
 	best := -1
-	for n := 0; n < 4; n++ {
+	for range 4 {
 		i := r.Intn(len(f.entries))
 		if best < 0 || f.picks[i] < f.picks[best] || f.picks[i] == f.picks[best] && i > best {
 			best = i

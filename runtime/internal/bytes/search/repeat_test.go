@@ -19,7 +19,6 @@ func TestRepeatClimbs(t *testing.T) {
 		"sampled as it grows":      func(adds bool) bool { return adds },
 		"sampled as it is drained": func(adds bool) bool { return !adds },
 	} {
-		sampled := sampled
 		t.Run(name, func(t *testing.T) {
 			config := wire.Config{Seed: 1, Execs: 2000, MaxLen: 1 << 16, Feedback: []string{"max"}}
 			c := conduct(t, t, config, layout, func(_ *testing.T, in []byte) {

@@ -18,9 +18,9 @@ type simulation struct {
 	hasty     int // runs
 }
 
-func (s *simulation) Save(interface{}) interface{} { return s.cluster }
+func (s *simulation) Save(any) any { return s.cluster }
 
-func (s *simulation) Load(state interface{}) {
+func (s *simulation) Load(state any) {
 	s.cluster = state.(cluster)
 	if s.forgetful {
 		s.cluster.nodes[0].own = 0
@@ -126,7 +126,7 @@ func TestStatesMakeRoom(t *testing.T) {
 	if i, ok := s.of[startOf(inputs[len(inputs)-1])]; !ok || &s.all[i].input[0] != &inputs[len(inputs)-1][0] {
 		t.Error("the last one is gone")
 	}
-	for i := 0; i < 100; i++ { // long ones, for which there is room for a few
+	for range 100 { // long ones, for which there is room for a few
 		input := []byte{3}
 		s.keep(s.room(maxStateEvents/4), input)
 		if s.events > maxStateEvents {

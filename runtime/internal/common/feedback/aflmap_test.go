@@ -41,7 +41,7 @@ func TestSmallValuesHaveLevelsOfTheirOwn(t *testing.T) {
 			t.Errorf("%d and %d are one level", v, v+1)
 		}
 	}
-	for n := uint64(0); n < 511; n++ {
+	for n := range uint64(511) {
 		if level(n+1) == level(n+2) {
 			t.Errorf("counts %d and %d are one level", n, n+1)
 		}
@@ -96,7 +96,7 @@ func report() {
 	ijon.MaxInt(aflMax, 0, 5)
 	ijon.MaxFloat(aflFloat, 0, math.Pi)
 	ijon.SetTuple(aflSet, ijon.HashUint(ijon.Hash, 3))
-	for i := 0; i < 300; i++ {
+	for range 300 {
 		ijon.Inc(aflInc, ijon.Hash)
 	}
 	ijon.Cover(aflCover)
@@ -148,7 +148,7 @@ func BenchmarkProject(b *testing.B) {
 	ijon.Enable()
 	p := newTestMap("set", "bins", "levels", "slots")
 	ijon.Begin(1)
-	for i := 0; i < 100; i++ { // as much as a run of etcd/raft touches
+	for i := range 100 { // as much as a run of etcd/raft touches
 		ijon.SetTuple(aflSet, ijon.HashUint(ijon.Hash, uint64(i)))
 		ijon.MaxInt(aflMax, uint64(i%8), int64(i))
 	}

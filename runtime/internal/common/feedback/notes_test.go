@@ -9,7 +9,7 @@ import (
 
 func TestUnstableIsListedMostFrequentFirst(t *testing.T) {
 	n := NewNotes("")
-	for i := 0; i < 20; i++ {
+	for i := range 20 {
 		for times := 0; times <= i%5; times++ {
 			n.Unstable(fmt.Sprintf("%c", 'a'+i))
 		}

@@ -42,7 +42,7 @@ func TestInputsFit(t *testing.T) {
 	queue := [][]byte{nil, []byte("x"), make([]byte, 8), make([]byte, 13), make([]byte, 4000), make([]byte, wire.MaxInput+5)}
 	for name, l := range map[string]wire.Layout{"schedules": schedules, "bytes": mere} {
 		m := mutator(l, 1)
-		for n := 0; n < 6000; n++ {
+		for n := range 6000 {
 			max := [...]int{wire.MaxInput, 4096, 100, 1 << 30}[n/1500]
 			made := m.Fuzz(queue[n%len(queue)], queue[n/7%len(queue)], max)
 			if len(made) > max || len(made) > wire.MaxInput {
@@ -61,7 +61,7 @@ func TestSameSeedSameInputs(t *testing.T) {
 	run := func(seed uint64) string {
 		m := mutator(schedules, seed)
 		var all []byte
-		for n := 0; n < 300; n++ {
+		for range 300 {
 			all = append(append(all, m.Fuzz(in, other, 1<<16)...), m.AppendName(nil)...)
 		}
 		return string(all)
@@ -80,17 +80,17 @@ func TestNamesSayWhatWasDone(t *testing.T) {
 	m := mutator(schedules, 1)
 	in := make([]byte, 8+4*50)
 	seen := map[string]bool{}
-	for n := 0; n < 3000; n++ {
+	for range 3000 {
 		m.Fuzz(in, in, 1<<16)
 		name := string(m.AppendName(nil))
 		if !strings.HasPrefix(name, "op:") || len(name) > 150 {
 			t.Fatalf("name %q", name)
 		}
-		for _, word := range strings.Split(name[len("op:"):], "+") {
+		for word := range strings.SplitSeq(name[len("op:"):], "+") {
 			seen[word] = true
 		}
 	}
-	for _, word := range strings.Fields("fresh longer field adjust event insert delete repeat swap retime retarget splice cross extend header token") {
+	for word := range strings.FieldsSeq("fresh longer field adjust event insert delete repeat swap retime retarget splice cross extend header token") {
 		if !seen[word] {
 			t.Errorf("nothing was made by %s", word)
 		}
@@ -103,12 +103,12 @@ func TestNamesSayWhatWasDone(t *testing.T) {
 // TestPartsOfTheOtherAreTaken looks for events of another input of the queue.
 func TestPartsOfTheOtherAreTaken(t *testing.T) {
 	other := make([]byte, 8)
-	for n := uint32(0); n < 50; n++ {
+	for n := range uint32(50) {
 		other = binary.BigEndian.AppendUint32(other, 0x01fefe00+n)
 	}
 	m := mutator(schedules, 1)
 	taken := 0
-	for n := 0; n < 500; n++ {
+	for range 500 {
 		made := m.Fuzz(make([]byte, 8+4*50), other, 1<<16)
 		if i := bytes.Index(made, []byte{0x01, 0xfe, 0xfe}); i >= 0 && (i-8)%4 == 0 {
 			taken++
@@ -126,7 +126,7 @@ func TestCostIsShared(t *testing.T) {
 	in := make([]byte, 8+4*300)
 	var all float64
 	ways, lengths := map[way]float64{}, map[int]float64{}
-	for n := 0; n < 3000; n++ {
+	for range 3000 {
 		events := (len(m.Fuzz(in, in, 1<<16)) - 8) / 4
 		cost := float64(100 + events)
 		all += cost
