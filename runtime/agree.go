@@ -2,10 +2,7 @@
 
 package ijon
 
-import (
-	"fmt"
-	"sync/atomic"
-)
+import "fmt"
 
 // Agree reports a value that must be the same for the same key throughout the run,
 // such as the leader of a term or the entry at an index. A different value fails the
@@ -55,7 +52,7 @@ func bothValues(own, first uint64) string {
 func differs(id ID, by, value uint64) (where string, firstValue uint64, again bool) {
 	first, fresh := agreed(id, by, value)
 	if fresh && Tracing() {
-		traceAgreed(id, by, value)
+		traceTuple(id, by, value)
 	}
 	switch {
 	case !fresh && first.value == value:
@@ -78,11 +75,11 @@ func agreed(id ID, by, value uint64) (first agreement, fresh bool) {
 		return agreement{}, false
 	case i < 0:
 		return overflow.note(keyOf(id, by), value)
-	case atomic.CompareAndSwapUint64(&insts.now[i], 0, value):
-		atomic.StoreUint64(&insts.action[i], uint64(Event()))
+	case insts.now[i].CompareAndSwap(0, value):
+		insts.action[i].Store(uint64(Event()))
 		return agreement{value, uint64(Event())}, true
 	default:
-		return agreement{atomic.LoadUint64(&insts.now[i]), atomic.LoadUint64(&insts.action[i])}, false
+		return agreement{insts.now[i].Load(), insts.action[i].Load()}, false
 	}
 }
 

@@ -35,9 +35,7 @@ func (a *agreements) note(key, value uint64) (first agreement, fresh bool) {
 func (a *agreements) clear() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for key := range a.first {
-		delete(a.first, key)
-	}
+	clear(a.first)
 }
 
 func (a *agreements) save(to []uint64) []uint64 {

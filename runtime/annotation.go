@@ -4,6 +4,7 @@ package ijon
 
 import (
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
@@ -139,22 +140,11 @@ func Declare(verb Verb, name string, kind ...NumKind) ID {
 	return id
 }
 
-// DeclareSet is like [Declare] for a set that guides until it has had the given number
-// of distinct values.
-func DeclareSet(name string, most int) ID {
-	id := Declare(VerbSet, name)
-	declared.Lock()
-	defer declared.Unlock()
-	declared.all[int(id)-len(injected.Annotations)].Cap = most
-	return id
-}
-
 // Annotations lists every annotation of the program, indexed by ID.
 func Annotations() []Annotation {
 	declared.Lock()
 	defer declared.Unlock()
-	all := make([]Annotation, 0, len(injected.Annotations)+len(declared.all))
-	return append(append(all, injected.Annotations...), declared.all...)
+	return slices.Concat(injected.Annotations, declared.all)
 }
 
 // isKnown reports whether this process has the annotation.

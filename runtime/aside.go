@@ -2,7 +2,11 @@
 
 package ijon
 
-import "github.com/ijongo/ijongo/runtime/internal/common/draw"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+)
 
 // aside calls f, which serves only a reader of the run. It takes no time and draws
 // no random number, so that a run with a timeline is the same as one without.
@@ -20,7 +24,7 @@ func aside(f func()) {
 // with a timeline then has the same coverage as one without.
 func asideUncounted(f func()) {
 	if Tracing() && draw.On() {
-		before := append([]byte(nil), Counters()...)
+		before := slices.Clone(Counters())
 		defer copy(Counters(), before)
 	}
 	aside(f)

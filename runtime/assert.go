@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"sort"
+	"slices"
 	"strings"
 	"sync/atomic"
 )
@@ -58,7 +58,7 @@ func Unmet(n int) uint64 {
 }
 
 // warned is whether a failure of each assertion has been printed.
-var warned [maxIDs]uint32
+var warned [maxIDs]atomic.Bool
 
 func assertionFailed(id ID, bin uint32, details Details) {
 	a := describe(id)
@@ -75,7 +75,7 @@ func assertionFailed(id ID, bin uint32, details Details) {
 	if on {
 		fail(v)
 	}
-	if atomic.CompareAndSwapUint32(&warned[id], 0, 1) {
+	if warned[id].CompareAndSwap(false, true) {
 		fmt.Fprintln(os.Stderr, v.Error())
 	}
 }
@@ -95,6 +95,6 @@ func formatDetails(details Details) string {
 		}
 		list = append(list, fmt.Sprintf("%s=%.*s", key, longest, text))
 	}
-	sort.Strings(list)
+	slices.Sort(list)
 	return strings.Join(list, " ")
 }

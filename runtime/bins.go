@@ -18,35 +18,27 @@ var ownHits [maxBins]uint64
 var covered binMap
 
 type binMap struct {
-	n    uint32
-	item [maxBins]uint64
+	n    atomic.Uint32
+	item [maxBins]atomic.Uint64
 }
 
-func (b *binMap) note(bin, event uint32) {
-	i := atomic.AddUint32(&b.n, 1) - 1
-	atomic.StoreUint64(&b.item[i], uint64(bin)|uint64(event)<<32)
-}
-
-func (b *binMap) len() uint32 { return atomic.LoadUint32(&b.n) }
-
-// at reads a touch that a goroutine which outlives its run may be writing.
-func (b *binMap) at(i uint32) uint64 { return atomic.LoadUint64(&b.item[i]) }
+func (b *binMap) note(bin, event uint32) { b.item[b.n.Add(1)-1].Store(uint64(bin) | uint64(event)<<32) }
 
 // clear leaves the coverage of a process that writes it: that is of all runs.
 func (b *binMap) clear() {
 	if coverage != nil {
 		return
 	}
-	for i, n := uint32(0), b.len(); i < n; i++ {
-		atomic.StoreUint64(&hits[uint32(b.at(i))], 0)
+	for i := range b.n.Load() {
+		atomic.StoreUint64(&hits[uint32(b.item[i].Load())], 0)
 	}
-	atomic.StoreUint32(&b.n, 0)
+	b.n.Store(0)
 }
 
 func (b *binMap) save(to []uint64) []uint64 {
 	program.settle()
-	for k, n := uint32(0), b.len(); k < n; k++ {
-		t := b.at(k)
+	for k := range b.n.Load() {
+		t := b.item[k].Load()
 		to = append(to, t, atomic.LoadUint64(&hits[uint32(t)]))
 	}
 	return to
@@ -63,8 +55,8 @@ func (b *binMap) read(buf []Touch) []Touch {
 	program.settle()
 	program.Lock()
 	defer program.Unlock()
-	for i, n := uint32(0), b.len(); i < n; i++ {
-		t := b.at(i)
+	for i := range b.n.Load() {
+		t := b.item[i].Load()
 		bin := uint32(t)
 		buf = append(buf, Touch{
 			ID: FirstItem + ID(program.owner[bin]), Element: uint64(bin), Value: atomic.LoadUint64(&hits[bin]), Event: uint32(t >> 32),

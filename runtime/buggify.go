@@ -33,7 +33,7 @@ func Buggify(id ID, site uint64, choices ...string) int {
 	}
 	counts := insts.find(id, 0) // its action counts visits, its situation firings
 	if counts >= 0 {
-		draw = mix(draw + atomic.AddUint64(&insts.action[counts], 1))
+		draw = mix(draw + insts.action[counts].Add(1))
 	}
 	if world != nil {
 		draw = mix(draw ^ world.Instant())
@@ -44,7 +44,7 @@ func Buggify(id ID, site uint64, choices ...string) int {
 	}
 	choice := int(draw / firesIn % uint64(len(choices)))
 	if counts >= 0 {
-		showFiring(id, choices[choice], atomic.AddUint64(&insts.now[counts], 1))
+		showFiring(id, choices[choice], insts.now[counts].Add(1))
 	}
 	listValue(id, uint64(1+choice), choices[choice])
 	visit(VisitPlace, id, 0, 0)
@@ -72,7 +72,7 @@ func buggifySeed() (seed uint64, ok bool) {
 	case on:
 		return random.seed, true
 	}
-	seed = atomic.LoadUint64(&testSeed)
+	seed = testSeed.Load()
 	return seed, seed != 0
 }
 
@@ -81,7 +81,7 @@ func buggifySeed() (seed uint64, ok bool) {
 const EnvBuggify = "IJONGO_BUGGIFY"
 
 // testSeed is that of the test that was started last, or 0.
-var testSeed uint64
+var testSeed atomic.Uint64
 
 // seedTest gives each test its own sites, which are the same if it runs alone.
 func seedTest(name string) {
@@ -96,6 +96,6 @@ func seedTest(name string) {
 	}
 	if seed != 0 {
 		insts.clear()
-		atomic.StoreUint64(&testSeed, some(HashString(mix(seed), name)))
+		testSeed.Store(some(HashString(mix(seed), name)))
 	}
 }

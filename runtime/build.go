@@ -3,6 +3,7 @@
 package ijon
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 )
@@ -93,14 +94,8 @@ func (b *builder) begin(kind string, s *ItemSpec) error {
 	}
 	item := Item{
 		Kind: kind, Package: b.spec.Package, Group: b.spec.Name,
-		Name: s.Name, Key: s.Key, Expr: s.Expr, Pos: s.Pos,
+		Name: s.Name, Key: cmp.Or(s.Key, b.key+"."+kind+"."+s.Name), Expr: s.Expr, Pos: cmp.Or(s.Pos, b.spec.Pos),
 		First: b.next, Clauses: s.Clauses.or(b.spec.Clauses),
-	}
-	if item.Key == "" {
-		item.Key = b.key + "." + kind + "." + s.Name
-	}
-	if item.Pos == "" {
-		item.Pos = b.spec.Pos
 	}
 	b.items = append(b.items, item)
 	return nil

@@ -26,10 +26,10 @@ var context struct {
 }
 
 var (
-	ctxNow    uint64 // folded[depth], which set and inc fold in
-	xorNow    uint64 // and what xor has made
-	looks     uint32 // at contexts: one in lookEvery asks for the goroutine
-	ambiguous uint32 // whether several goroutines were seen in the contexts of a run
+	ctxNow    atomic.Uint64 // folded[depth], which set and inc fold in
+	xorNow    atomic.Uint64 // and what xor has made
+	looks     atomic.Uint32 // at contexts: one in lookEvery asks for the goroutine
+	ambiguous atomic.Bool   // whether several goroutines were seen in the contexts of a run
 )
 
 // lookEvery is how many uses of a context pass until the goroutine is asked
@@ -106,16 +106,11 @@ func CtxLeave(level int) {
 	}
 }
 
-func folded(depth uint32) uint64 {
-	if depth > maxContext {
-		depth = maxContext
-	}
-	return context.folded[depth]
-}
+func folded(depth uint32) uint64 { return context.folded[min(depth, maxContext)] }
 
 func setDepth(d uint32) {
 	context.depth = d
-	atomic.StoreUint64(&ctxNow, folded(d))
+	ctxNow.Store(folded(d))
 }
 
 // Xor mixes a value into every later Set and Inc of the run. A second call with the
@@ -125,8 +120,8 @@ func Xor(hash uint64) {
 		return
 	}
 	for {
-		old := atomic.LoadUint64(&xorNow)
-		if atomic.CompareAndSwapUint64(&xorNow, old, old^hash) {
+		old := xorNow.Load()
+		if xorNow.CompareAndSwap(old, old^hash) {
 			return
 		}
 	}
@@ -134,11 +129,11 @@ func Xor(hash uint64) {
 
 // inContext is a situation as the contexts make it.
 func inContext(hash uint64) uint64 {
-	c, x := atomic.LoadUint64(&ctxNow), atomic.LoadUint64(&xorNow)
+	c, x := ctxNow.Load(), xorNow.Load()
 	if c|x == 0 {
 		return hash
 	}
-	if c != 0 && atomic.AddUint32(&looks, 1)%lookEvery == 0 {
+	if c != 0 && looks.Add(1)%lookEvery == 0 {
 		look()
 	}
 	out := mix(hash ^ mix(c^x))
@@ -156,14 +151,14 @@ func clearContext() {
 	context.base = 0
 	context.owner = goroutine{}
 	setDepth(0)
-	atomic.StoreUint64(&xorNow, 0)
+	xorNow.Store(0)
 }
 
 func look() {
 	context.Lock()
 	defer context.Unlock()
 	if context.owner != current() {
-		atomic.StoreUint32(&ambiguous, 1)
+		ambiguous.Store(true)
 	}
 }
 
@@ -173,15 +168,15 @@ func noteOwner() {
 		context.owner = current()
 		return
 	}
-	if atomic.AddUint32(&looks, 1)%lookEvery == 0 && context.owner != current() {
-		atomic.StoreUint32(&ambiguous, 1)
+	if looks.Add(1)%lookEvery == 0 && context.owner != current() {
+		ambiguous.Store(true)
 	}
 }
 
 // CtxAmbiguous reports whether several goroutines of one run have been seen to use
 // contexts, which makes the context of a value nondeterministic. It samples one use in
 // 61.
-func (Run) CtxAmbiguous() bool { return atomic.LoadUint32(&ambiguous) == 1 }
+func (Run) CtxAmbiguous() bool { return ambiguous.Load() }
 
 // A goroutine is the beginning of a stack trace, up to its number.
 type goroutine [32]byte
@@ -192,8 +187,6 @@ func current() (g goroutine) {
 	if end := bytes.IndexByte(g[:n], '['); end >= 0 {
 		n = end
 	}
-	for ; n < len(g); n++ {
-		g[n] = 0
-	}
+	clear(g[n:])
 	return g
 }

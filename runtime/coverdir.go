@@ -3,11 +3,11 @@
 package ijon
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -46,7 +46,7 @@ type coverDir struct {
 
 	sync.Mutex // of what follows
 	tests      *os.File
-	test       uint32 // that was started last, counting from 1
+	test       atomic.Uint32 // that was started last, counting from 1
 }
 
 func init() {
@@ -159,22 +159,20 @@ func (c *coverDir) describe(items []Item, n int) error {
 // note credits the test with the first hit of a bin.
 func (c *coverDir) note(bin uint32) {
 	test := (*uint32)(unsafe.Pointer(&c.first.mem[4*bin]))
-	atomic.StoreUint32(test, atomic.LoadUint32(&c.test))
+	atomic.StoreUint32(test, c.test.Load())
 }
 
 // noteForgotten notes the items of a group that has forgotten an instance, one index a
 // line.
 func (c *coverDir) noteForgotten(items []int) {
+	var lines []byte
+	for _, n := range items {
+		lines = fmt.Appendln(lines, n)
+	}
 	f, err := os.OpenFile(c.base+".crowded", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0666)
 	if err == nil {
-		var lines []byte
-		for _, n := range items {
-			lines = append(strconv.AppendInt(lines, int64(n), 10), '\n')
-		}
 		_, err = f.Write(lines)
-		if closeErr := f.Close(); err == nil {
-			err = closeErr
-		}
+		err = cmp.Or(err, f.Close())
 	}
 	if err != nil {
 		dieUncovered(err)
@@ -199,7 +197,7 @@ func (c *coverDir) startTest(name string) error {
 	if _, err := c.tests.WriteString(strings.ReplaceAll(name, "\n", " ") + "\n"); err != nil {
 		return err
 	}
-	atomic.AddUint32(&c.test, 1)
+	c.test.Add(1)
 	program.forget()
 	return nil
 }

@@ -5,6 +5,8 @@ package ijon
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 )
 
 // A cross has a bin for each tuple, the last axis fastest. With points of 2 and 3
@@ -181,10 +183,7 @@ func (b *builder) neverTuples(s *CrossSpec) (tuples [][]int) {
 			if bin.Kind != Never {
 				continue
 			}
-			tuple := make([]int, len(s.Axes))
-			for k := range tuple {
-				tuple[k] = -1
-			}
+			tuple := slices.Repeat([]int{-1}, len(s.Axes))
 			tuple[i] = j
 			tuples = append(tuples, tuple)
 		}
@@ -226,7 +225,7 @@ func (b *builder) crossBins(s *CrossSpec, kinds []string) ([]binRef, error) {
 	for i := range cells {
 		cells[i] = noBin
 		if kinds[i] != Ignore {
-			c, err := b.bin(Bin{Name: b.tupleName(s, at), Kind: kinds[i], At: append([]int(nil), at...)})
+			c, err := b.bin(Bin{Name: b.tupleName(s, at), Kind: kinds[i], At: slices.Clone(at)})
 			if err != nil {
 				return nil, err
 			}
@@ -246,12 +245,9 @@ func (b *builder) crossBins(s *CrossSpec, kinds []string) ([]binRef, error) {
 }
 
 func (b *builder) tupleName(s *CrossSpec, at []int) string {
-	name := ""
+	var names []string
 	for i, bin := range at {
-		if i > 0 {
-			name += "*"
-		}
-		name += b.spec.Points[s.Axes[i].Point].Bins[bin].Name
+		names = append(names, b.spec.Points[s.Axes[i].Point].Bins[bin].Name)
 	}
-	return name
+	return strings.Join(names, "*")
 }

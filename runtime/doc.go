@@ -7,15 +7,26 @@
 //
 //	//ijon:cover truncatesTheLog
 //
+// To write a harness, start with [github.com/ijongo/ijongo/runtime/cluster] for servers, or with
+// [github.com/ijongo/ijongo/runtime/nodes] for a library.
+//
+// # What a harness may call
+//
+//   - [Logf] and [Tracing] add lines to the timeline of a run.
+//   - [ViolatedIn] names the check that is about to fail.
+//   - [Offer] and [Offered] pass a value from a sidecar's file to the harness.
+//   - [Schedule], [Kind], [Node] and [Moved] serve a harness with its own events; see
+//     [github.com/ijongo/ijongo/runtime/sim].
+//
+// All other names are for the code that ijongo generates, and for ijongo itself. They may change in any release, and
+// the rest of this comment describes them for those who work on ijongo.
+//
+// # Generated code
+//
 // ijongo builds an instrumented copy of the code, in which each annotation is a call of [MaxInt],
 // [Set], [Cover], [Always], [SampleGroup] or a similar function. The copy also counts the edges of
-// its control flow in [Cov].
-//
-// Import the package if your harness has to report a state that no annotation can see, for example
-// a state of several nodes together. [Declare] returns an [ID] to pass to those functions, and
-// [DeclareGroup] returns a [Group] to sample. To write a harness, start with
-// [github.com/ijongo/ijongo/runtime/cluster] for servers, or with
-// [github.com/ijongo/ijongo/runtime/nodes] for a library.
+// its control flow in [Cov]. Tests and benchmarks that have no such copy get an [ID] from [Declare], and a [Group]
+// from [DeclareGroup].
 //
 // # Engines
 //
@@ -31,6 +42,9 @@
 //   - [Pairs] has the values of two sets at the same event.
 //   - [Slots] has the best value of max and similar annotations.
 //   - [Bins] has the functional coverage.
+//
+// An engine that acts during a run, for example with a fault when a node becomes the leader, passes a [Listener] to
+// [Run.Listen]. That hears of each [Visit] of an annotation as it happens.
 //
 // # Functional coverage
 //

@@ -46,7 +46,7 @@ func Eventually(id ID, by uint64, pos string, key ...any) {
 		o.setKey(key)
 		world.Monitor(o)
 	} else if open := openAlone(id, by); open != nil {
-		atomic.StoreUint64(open, keyOf(id, by))
+		open.Store(keyOf(id, by))
 	}
 	visit(VisitAntecedent, id, by, 0)
 }
@@ -58,7 +58,7 @@ func Fulfill(id ID, by uint64) {
 	}
 	if monitored() {
 		world.Monitor(Obligation{ID: id, Verb: VerbFulfill, By: by})
-	} else if open := openAlone(id, by); open != nil && atomic.CompareAndSwapUint64(open, keyOf(id, by), 0) {
+	} else if open := openAlone(id, by); open != nil && open.CompareAndSwap(keyOf(id, by), 0) {
 		hitBin(propertyBin[id] + uint32(Met))
 	}
 	visit(VisitPlace, id, 0, 0)
@@ -134,9 +134,9 @@ func (o *Obligation) setKey(values []any) {
 			n += copy(o.Key[n:], v.String())
 		case v.Kind() == reflect.Bool:
 			text = strconv.AppendBool(text, v.Bool())
-		case reflect.Int <= v.Kind() && v.Kind() <= reflect.Int64:
+		case v.CanInt():
 			text = strconv.AppendInt(text, v.Int(), 10)
-		case reflect.Uint <= v.Kind() && v.Kind() <= reflect.Uintptr:
+		case v.CanUint():
 			text = strconv.AppendUint(text, v.Uint(), 10)
 		default:
 			text = strconv.AppendUint(append(text, '#'), uint64(uint16(o.By)), 16)
@@ -149,7 +149,7 @@ func monitored() bool { return world != nil && world.Monitor != nil }
 
 // openAlone returns where a process without a monitor notes that a key is open, or nil. Keys share
 // a few instances, to leave room for those of state and agree.
-func openAlone(id ID, by uint64) *uint64 {
+func openAlone(id ID, by uint64) *atomic.Uint64 {
 	const shared = 64
 	if i := insts.find(id, mix(by)%shared); i >= 0 {
 		return &insts.now[i]
@@ -186,11 +186,11 @@ func (Run) Ended(id ID, how Ending, took time.Duration) (nearMiss NamedVisit, ok
 	}
 	a, i := describe(id), slots.find(id, nearKey)
 	distance := percentLeft(took, a.Within)
-	if i < 0 || farthest-distance < atomic.LoadUint64(&slots.value[i]) {
+	if i < 0 || farthest-distance < slots.value[i].Load() {
 		return NamedVisit{}, false
 	}
 	aside(func() { near(id, distance) }) // which takes a lock if there is a timeline
-	return nearVisit(&a, atomic.LoadUint64(&slots.value[i])), !a.Observe
+	return nearVisit(&a, slots.value[i].Load()), !a.Observe
 }
 
 // percentLeft is the distance of an obligation from being late, from 1 to 100.

@@ -7,14 +7,6 @@ import (
 	"strings"
 )
 
-// noteForgotten is called when the group forgets an instance for the first time in
-// the life of the process. The group is locked.
-func (g *Group) noteForgotten() {
-	if c := coverage; c != nil {
-		c.noteForgotten(g.instanced)
-	}
-}
-
 // noteUnchecked is called when the group forgets an instance for the first time in a run. The
 // engine of a simulated cluster is another process, and cannot learn that from [Run.Forgotten].
 func (g *Group) noteUnchecked() {
@@ -40,14 +32,4 @@ func (Run) Forgotten(buf []int) []int {
 // instanced reports whether what an item counts depends on the instances.
 func (i *Item) instanced() bool {
 	return i.Kind == "trans" || i.Kind == "seq" || len(i.Axes) > 0 && strings.Contains(i.Axes[0].Name, "@")
-}
-
-// forbids reports whether an item has a bin that must never be hit.
-func (i *Item) forbids() bool {
-	for _, b := range i.Bins {
-		if b.Kind == Never {
-			return true
-		}
-	}
-	return false
 }

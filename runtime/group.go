@@ -109,7 +109,7 @@ func (g *Group) sample(by uint64, object any, events uint64, bins []int) {
 		bad = g.hit(bins)
 	}
 	if bad != noBin {
-		g.fail(bad)
+		fail(violationOf(bad))
 	}
 }
 
@@ -165,9 +165,7 @@ func hitRef(c, bad binRef) binRef {
 	return bad
 }
 
-// fail fails the run for a Never bin.
-func (g *Group) fail(c binRef) { fail(violationOf(c)) }
-
+// violationOf returns the violation of a Never bin.
 func violationOf(c binRef) *Violation {
 	item, bin := program.find(uint32(c &^ neverBin))
 	v := &Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos}

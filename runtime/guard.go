@@ -2,10 +2,7 @@
 
 package ijon
 
-import (
-	"fmt"
-	"sync/atomic"
-)
+import "fmt"
 
 // An annotation must not crash the program, so a visit whose expression panics is skipped. A check is the exception:
 // its expression often panics in the very state that it forbids, such as an index beyond the end of a log.
@@ -42,7 +39,7 @@ func panicked(id ID, value any) {
 	case VerbAlways, VerbAgree, VerbUnreachable, VerbEventually:
 		fail(&Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: fmt.Sprintf("\n%s: %v", unevaluable, value)})
 	default:
-		atomic.AddUint32(&skips[id], 1)
+		skips[id].Add(1)
 	}
 }
 
@@ -65,6 +62,6 @@ func SkipGroup(i int) {
 		bad = hitRef(p[beforeBins+Panicked], bad)
 	}
 	if bad != noBin {
-		g.fail(bad)
+		fail(violationOf(bad))
 	}
 }

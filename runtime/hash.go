@@ -13,48 +13,25 @@ import (
 const Hash uint64 = 0x9E3779B97F4A7C15
 
 // HashUint folds an integer of any size into h.
-func HashUint(h, v uint64) uint64 {
-	out := fold(h, v)
-	if trail.on {
-		leave(h, out, reflect.Uint, v)
-	}
-	if noting {
-		note(h, out, v)
-	}
-	return out
-}
+func HashUint(h, v uint64) uint64 { return hashNumber(h, reflect.Uint, v, v) }
 
 // HashInt folds a signed integer into h.
-func HashInt(h uint64, v int64) uint64 {
-	out := fold(h, uint64(v))
-	if trail.on {
-		leave(h, out, reflect.Int, uint64(v))
-	}
-	if noting {
-		note(h, out, v)
-	}
-	return out
-}
+func HashInt(h uint64, v int64) uint64 { return hashNumber(h, reflect.Int, uint64(v), v) }
 
 // HashBool folds a boolean into h.
-func HashBool(h uint64, v bool) uint64 {
-	bit := bitOf(v)
-	out := fold(h, bit)
-	if trail.on {
-		leave(h, out, reflect.Bool, bit)
-	}
-	if noting {
-		note(h, out, v)
-	}
-	return out
-}
+func HashBool(h uint64, v bool) uint64 { return hashNumber(h, reflect.Bool, bitOf(v), v) }
 
 // HashFloat folds a floating-point number into h; -0 and 0 are one value, and
 // so are all NaNs.
 func HashFloat(h uint64, v float64) uint64 {
-	out := fold(h, hashing.FloatBits(v))
+	return hashNumber(h, reflect.Float64, hashing.FloatBits(v), v)
+}
+
+// hashNumber folds the bits of v into h, and remembers v if somebody may want its text.
+func hashNumber[T any](h uint64, kind reflect.Kind, bits uint64, v T) uint64 {
+	out := fold(h, bits)
 	if trail.on {
-		leave(h, out, reflect.Float64, hashing.FloatBits(v))
+		leave(h, out, kind, bits)
 	}
 	if noting {
 		note(h, out, v)

@@ -35,14 +35,14 @@ func show(v reflect.Value, hash uint64) string {
 	if !v.IsValid() {
 		return "nil"
 	}
-	switch v.Kind() {
-	case reflect.Bool:
+	switch {
+	case v.Kind() == reflect.Bool:
 		return fmt.Sprintf("%v(%v)", v.Type(), v.Bool())
-	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
+	case v.CanInt():
 		return fmt.Sprintf("%v(%d)", v.Type(), v.Int())
-	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
+	case v.CanUint():
 		return fmt.Sprintf("%v(%d)", v.Type(), v.Uint())
-	case reflect.String:
+	case v.Kind() == reflect.String:
 		return fmt.Sprintf("%v(%q)", v.Type(), v.String())
 	}
 	return fmt.Sprintf("%v#%04x", v.Type(), uint16(hash))

@@ -3,6 +3,7 @@
 package ijon
 
 import (
+	"slices"
 	_ "unsafe" // for go:linkname
 
 	"github.com/ijongo/ijongo/runtime/internal/common/constants"
@@ -59,4 +60,4 @@ func init() {
 func ServerPackages() []string { return injected.Servers }
 
 // ChangedCounters lists the edge counters that belong to [ChangeGoal].
-func ChangedCounters() []int { return append([]int(nil), injected.Changed...) }
+func ChangedCounters() []int { return slices.Clone(injected.Changed) }

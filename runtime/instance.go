@@ -10,8 +10,8 @@ func (g *Group) sampleInstance(by uint64, object any, events uint64, bins []int,
 	}
 	forgot, forgotInRun := g.live.forgot, g.live.forgotInRun
 	i := g.live.find(by, object)
-	if g.live.forgot && !forgot {
-		g.noteForgotten()
+	if c := coverage; c != nil && g.live.forgot && !forgot {
+		c.noteForgotten(g.instanced)
 	}
 	if g.live.forgotInRun && !forgotInRun {
 		g.noteUnchecked()

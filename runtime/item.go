@@ -2,7 +2,11 @@
 
 package ijon
 
-import "time"
+import (
+	"cmp"
+	"slices"
+	"time"
+)
 
 // An Item is something with bins: a property, a coverpoint, a cross, the
 // transitions of a point or a sequence. The bins of the whole program are
@@ -89,7 +93,7 @@ func Items() []Item {
 	program.Lock()
 	defer program.Unlock()
 	program.load()
-	return program.items[:len(program.items):len(program.items)]
+	return slices.Clip(program.items)
 }
 
 // Program names what was instrumented: the path of the main module, and the
@@ -102,15 +106,9 @@ func Program() (module, manifest string) { return injected.Module, injected.Mani
 func (c Clauses) or(d Clauses) Clauses {
 	c.Observe = c.Observe || d.Observe
 	c.Rare = c.Rare || d.Rare
-	if c.AtLeast == 0 {
-		c.AtLeast = d.AtLeast
-	}
-	if c.Weight == 0 {
-		c.Weight = d.Weight
-	}
-	if c.Goal == "" {
-		c.Goal = d.Goal
-	}
+	c.AtLeast = cmp.Or(c.AtLeast, d.AtLeast)
+	c.Weight = cmp.Or(c.Weight, d.Weight)
+	c.Goal = cmp.Or(c.Goal, d.Goal)
 	return c
 }
 
@@ -120,4 +118,9 @@ func (i *Item) Title() string {
 		return i.Name
 	}
 	return i.Group + "." + i.Name
+}
+
+// hasNever reports whether one of the bins must never be hit.
+func hasNever(bins []Bin) bool {
+	return slices.ContainsFunc(bins, func(b Bin) bool { return b.Kind == Never })
 }

@@ -4,6 +4,7 @@ package ijon
 
 import (
 	"cmp"
+	"math/bits"
 	"sync"
 	"sync/atomic"
 )
@@ -30,20 +31,17 @@ type freshValue struct {
 
 // A hashSet has the hashes of an annotation's values, in open addressing.
 type hashSet struct {
-	keys []uint64
+	keys []atomic.Uint64
 	room atomic.Int32 // for further values
 }
 
 // ListValues makes [Run.NewValues] report the first distinct values of some annotations, at most so many of
 // each. Call it before the first run.
 func (Run) ListValues(ids []ID, most int) {
-	size := 1
-	for size < 2*most {
-		size *= 2
-	}
+	size := 2 << bits.Len(uint(most)) // a power of two, at least twice as many
 	listed.sets = make([]*hashSet, len(Annotations()))
 	for _, id := range ids {
-		listed.sets[id] = &hashSet{keys: make([]uint64, size)}
+		listed.sets[id] = &hashSet{keys: make([]atomic.Uint64, size)}
 		listed.sets[id].room.Store(int32(most))
 	}
 	listed.fresh = nil

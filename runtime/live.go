@@ -59,10 +59,7 @@ func (l *live) find(key uint64, object any) int {
 	l.again[i] = false
 	l.key[i], l.object[i] = key, object
 	l.next[i], l.head[h] = l.head[h], int16(i+1)
-	words := l.of(i)
-	for w := range words {
-		words[w] = 0
-	}
+	clear(l.of(i))
 	return i
 }
 

@@ -66,22 +66,22 @@ var memory = [...]part{&held, &insts, &overflow}
 // clearing a map that has a list of what was touched costs no more than that. An
 // element is added once, so a list never overflows.
 type list struct {
-	n    uint32
-	item [numValues]uint64
+	n    atomic.Uint32
+	item [numValues]atomic.Uint64
 }
 
-func (l *list) add(v uint64) {
-	i := atomic.AddUint32(&l.n, 1) - 1
-	atomic.StoreUint64(&l.item[i], v)
+func (l *list) add(v uint64) { l.item[l.n.Add(1)-1].Store(v) }
+
+func (l *list) empty() { l.n.Store(0) }
+
+// all yields the elements. Another goroutine may be adding one, even a goroutine that outlives its run.
+func (l *list) all(yield func(uint64) bool) {
+	for i := range l.n.Load() {
+		if !yield(l.item[i].Load()) {
+			return
+		}
+	}
 }
-
-func (l *list) len() uint32 { return atomic.LoadUint32(&l.n) }
-
-func (l *list) empty() { atomic.StoreUint32(&l.n, 0) }
-
-// at reads an element that another goroutine may be adding, one that outlives
-// its run among them.
-func (l *list) at(i uint32) uint64 { return atomic.LoadUint64(&l.item[i]) }
 
 // pack makes one word of a touch of a map with 1<<16 elements: the element, the
 // annotation and the event, from the lowest bit on.
@@ -89,19 +89,7 @@ func pack(element uint32, id ID, event uint32) uint64 {
 	return uint64(element) | uint64(uint16(id))<<16 | uint64(event)<<32
 }
 
-// read appends the touches of a list of packed ones, each as touched once.
-func (l *list) read(buf []Touch) (all, added []Touch) {
-	at, n := len(buf), int(l.len())
-	if at+n <= cap(buf) {
-		buf = buf[:at+n]
-	} else {
-		buf = append(buf, make([]Touch, n)...)
-	}
-	added = buf[at:]
-	for i := range added {
-		t, packed := &added[i], l.at(uint32(i))
-		t.ID, t.Event = ID(uint16(packed>>16)), uint32(packed>>32)
-		t.Element, t.Value, t.Retired = uint64(uint16(packed)), 1, false
-	}
-	return buf, added
+// unpack returns the touch in a word from pack, as touched n times.
+func unpack(word, n uint64) Touch {
+	return Touch{ID: ID(uint16(word >> 16)), Event: uint32(word >> 32), Element: uint64(uint16(word)), Value: n}
 }

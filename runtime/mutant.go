@@ -36,10 +36,7 @@ func (m *Mutants) Uses() []MutantUse { return m.uses[:injected.Mutants] }
 
 // Reset prepares for another run with the same mutant.
 func (m *Mutants) Reset() {
-	uses := m.Uses()
-	for i := range uses {
-		uses[i] = MutantUse{}
-	}
+	clear(m.Uses())
 	m.Step = 0
 }
 

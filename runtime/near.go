@@ -86,14 +86,14 @@ func margin(gap, equal uint64) uint64 {
 }
 
 // nearSlots has the slot of each property's near misses plus 1, or 0 before the first. A slot lasts for all runs.
-var nearSlots [maxIDs]uint32
+var nearSlots [maxIDs]atomic.Uint32
 
 // near notes a near miss. Few are closer than all before, so the others do not search for their slot.
 func near(id ID, distance uint64) {
-	slot := atomic.LoadUint32(&nearSlots[id])
+	slot := nearSlots[id].Load()
 	if slot == 0 {
-		atomic.StoreUint32(&nearSlots[id], uint32(slots.find(id, nearKey)+1))
-	} else if farthest-distance < atomic.LoadUint64(&slots.value[slot-1]) {
+		nearSlots[id].Store(uint32(slots.find(id, nearKey) + 1))
+	} else if farthest-distance < slots.value[slot-1].Load() {
 		return
 	}
 	raise(id, nearKey, farthest-distance)
@@ -152,7 +152,7 @@ func nearAgreement(id ID, by, value uint64, again bool) {
 // Adjacent keys share an entry, apart from those that are checked.
 func neighborDiffers(id ID, by, value uint64) bool {
 	i := insts.find(id, probesKey)
-	if i < 0 || atomic.AddUint64(&insts.action[i], 1) > maxProbes {
+	if i < 0 || insts.action[i].Add(1) > maxProbes {
 		return false
 	}
 	below, above := elsewhere(keyOf(id, nearKey^by), value), elsewhere(keyOf(id, nearKey^(by+1)), value)

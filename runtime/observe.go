@@ -70,7 +70,7 @@ func DistUint(id ID, by uint64, a, b uint64) {
 // DistFloat favors runs in which a and b are close. NaN never wins.
 func DistFloat(id ID, by uint64, a, b float64) {
 	if d := math.Abs(a - b); on && d == d {
-		comparedFloats(id, a, b)
+		Compared(id, math.Float64bits(a), math.Float64bits(b))
 		raise(id, by, ^ordFloat(d))
 	}
 }
@@ -229,12 +229,7 @@ func SometimesGap(id ID, ok bool, gap uint64) {
 func GapInt(a, b int64) uint64 { return GapUint(ordInt(a), ordInt(b)) }
 
 // GapUint is GapInt for unsigned operands.
-func GapUint(a, b uint64) uint64 {
-	if a < b {
-		a, b = b, a
-	}
-	return a - b
-}
+func GapUint(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
 // Always reports a condition that must hold. If it is false, Always records the
 // violation for the engine and panics.

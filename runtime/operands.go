@@ -3,7 +3,6 @@
 package ijon
 
 import (
-	"math"
 	"sync"
 	"sync/atomic"
 )
@@ -35,22 +34,14 @@ func (t *Text) Bytes() []byte { return t.bytes[:t.size] }
 // operands is what the run has compared. Noting it takes a lock, and happens
 // only in the few runs of which an engine wants to know it.
 var operands struct {
-	wanted uint32 // atomic
+	wanted atomic.Bool
 	sync.Mutex
 	n    int
 	list [maxOperands]Operands
 }
 
 // NoteOperands sets whether subsequent runs record the operands of comparisons.
-func (Run) NoteOperands(wanted bool) {
-	var word uint32
-	if wanted {
-		word = 1
-	}
-	atomic.StoreUint32(&operands.wanted, word)
-}
-
-func comparing() bool { return atomic.LoadUint32(&operands.wanted) != 0 }
+func (Run) NoteOperands(wanted bool) { operands.wanted.Store(wanted) }
 
 func clearOperands() {
 	operands.Lock()
@@ -67,15 +58,13 @@ func (Run) Operands(buf []Operands) []Operands {
 
 // Compared records that an annotation compares two integers.
 func Compared(id ID, a, b uint64) {
-	if on && a != b && comparing() {
+	if on && a != b && operands.wanted.Load() {
 		noteOperands(&Operands{ID: id, A: a, B: b})
 	}
 }
 
-func comparedFloats(id ID, a, b float64) { Compared(id, math.Float64bits(a), math.Float64bits(b)) }
-
 func comparedStrings(id ID, a, b string) {
-	if a == b || !comparing() {
+	if a == b || !operands.wanted.Load() {
 		return
 	}
 	o := Operands{ID: id, Text: true}

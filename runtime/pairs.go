@@ -2,7 +2,10 @@
 
 package ijon
 
-import "sync/atomic"
+import (
+	"slices"
+	"sync/atomic"
+)
 
 const (
 	pairBits = 16
@@ -19,18 +22,13 @@ type pairMap struct {
 }
 
 func (p *pairMap) clear() {
-	for k, n := uint32(0), p.touched.len(); k < n; k++ {
-		p.there[uint16(p.touched.at(k))] = false
+	for t := range p.touched.all {
+		p.there[uint16(t)] = false
 	}
 	p.touched.empty()
 }
 
-func (p *pairMap) save(to []uint64) []uint64 {
-	for k, n := uint32(0), p.touched.len(); k < n; k++ {
-		to = append(to, p.touched.at(k))
-	}
-	return to
-}
+func (p *pairMap) save(to []uint64) []uint64 { return slices.AppendSeq(to, p.touched.all) }
 
 func (p *pairMap) load(from []uint64) {
 	for _, t := range from {
@@ -40,7 +38,9 @@ func (p *pairMap) load(from []uint64) {
 }
 
 func (p *pairMap) read(buf []Touch) []Touch {
-	buf, _ = p.touched.read(buf)
+	for t := range p.touched.all {
+		buf = append(buf, unpack(t, 1))
+	}
 	return buf
 }
 
@@ -64,24 +64,22 @@ func (p *pairMap) note(a ID, va, vb uint64) {
 var held heldValues
 
 type heldValues struct {
-	value   [maxIDs]uint64 // hash of the annotation and its value; 0 if there is none
-	changed [maxIDs]uint32 // whether that was in this event
-	touched list           // annotations
+	value   [maxIDs]atomic.Uint64 // hash of the annotation and its value; 0 if there is none
+	changed [maxIDs]atomic.Bool   // whether that was in this event
+	touched list                  // annotations
 }
 
 func (h *heldValues) clear() {
-	for k, n := uint32(0), h.touched.len(); k < n; k++ {
-		id := h.touched.at(k)
-		atomic.StoreUint64(&h.value[id], 0)
-		atomic.StoreUint32(&h.changed[id], 0)
+	for id := range h.touched.all {
+		h.value[id].Store(0)
+		h.changed[id].Store(false)
 	}
 	h.touched.empty()
 }
 
 func (h *heldValues) save(to []uint64) []uint64 {
-	for k, n := uint32(0), h.touched.len(); k < n; k++ {
-		id := h.touched.at(k)
-		to = append(to, id, atomic.LoadUint64(&h.value[id]), uint64(atomic.LoadUint32(&h.changed[id])))
+	for id := range h.touched.all {
+		to = append(to, id, h.value[id].Load(), bitOf(h.changed[id].Load()))
 	}
 	return to
 }
@@ -90,21 +88,21 @@ func (h *heldValues) load(from []uint64) {
 	for ; len(from) > 0; from = from[3:] {
 		id := from[0]
 		h.touched.add(id)
-		atomic.StoreUint64(&h.value[id], from[1])
-		atomic.StoreUint32(&h.changed[id], uint32(from[2]))
+		h.value[id].Store(from[1])
+		h.changed[id].Store(from[2] != 0)
 	}
 }
 
 // hold is situation that remembers the value, for pairs.
 func hold(id ID, hash uint64) {
 	v := mix(fold(hash, uint64(id))) | 1
-	if atomic.LoadUint64(&held.value[id]) == v {
+	if held.value[id].Load() == v {
 		return
 	}
-	if atomic.SwapUint64(&held.value[id], v) == 0 {
+	if held.value[id].Swap(v) == 0 {
 		held.touched.add(uint64(id))
 	}
-	atomic.StoreUint32(&held.changed[id], 1)
+	held.changed[id].Store(true)
 	situation(id, hash)
 }
 
@@ -122,17 +120,15 @@ func pairUp() {
 	if !pairing {
 		return
 	}
-	n := held.touched.len()
-	for i := range n {
-		a := held.touched.at(i)
-		if atomic.LoadUint32(&held.changed[a]) == 0 {
+	for a := range held.touched.all {
+		if !held.changed[a].Load() {
 			continue
 		}
-		atomic.StoreUint32(&held.changed[a], 0)
-		va := atomic.LoadUint64(&held.value[a])
-		for j := range n {
-			if b := held.touched.at(j); b != a {
-				pairs.note(ID(a), va, atomic.LoadUint64(&held.value[b]))
+		held.changed[a].Store(false)
+		va := held.value[a].Load()
+		for b := range held.touched.all {
+			if b != a {
+				pairs.note(ID(a), va, held.value[b].Load())
 			}
 		}
 	}

@@ -2,6 +2,8 @@
 
 package ijon
 
+import "slices"
+
 // Place reports a visit of a failpoint. A place has no bins and gives no feedback: only a
 // [Listener] hears of it, and may inject a fault there.
 func Place(id ID) {
@@ -13,10 +15,5 @@ func Place(id ID) {
 
 // annotated reports whether the rewriter has injected more than places.
 func (in *Injected) annotated() bool {
-	for i := range in.Annotations {
-		if in.Annotations[i].Verb != VerbPlace {
-			return true
-		}
-	}
-	return len(in.Groups) > 0
+	return len(in.Groups) > 0 || slices.ContainsFunc(in.Annotations, func(a Annotation) bool { return a.Verb != VerbPlace })
 }

@@ -47,10 +47,8 @@ func (b *builder) point(s *PointSpec) error {
 		return err
 	}
 	p[beforeBins+NotSampled] = noBin
-	for _, bin := range s.Bins {
-		if bin.Kind == Never {
-			p.forbidPanic()
-		}
+	if hasNever(s.Bins) {
+		p.forbidPanic()
 	}
 	b.group.points = append(b.group.points, p)
 	return nil

@@ -2,7 +2,10 @@
 
 package ijon
 
-import "sync/atomic"
+import (
+	"slices"
+	"sync/atomic"
+)
 
 // propertyBin is the first bin of each annotation that is a property.
 var propertyBin [maxIDs]uint32
@@ -20,7 +23,7 @@ func propertyBins(v Verb) []Bin {
 	case VerbAgree:
 		return []Bin{{Name: "hit"}, {Name: "differs", Kind: Never}}
 	case VerbEventually:
-		return append([]Bin(nil), eventuallyBins[:]...)
+		return slices.Clone(eventuallyBins[:])
 	case VerbSometimes:
 		return []Bin{{Name: "true"}, {Name: "evaluated", Kind: Info}}
 	case VerbMaybe:

@@ -20,7 +20,7 @@ func Enable() {
 // drives Rand until the harness calls Seed. Counters are the engine's to clear.
 func Begin(seed uint64) {
 	clearFeedback()
-	atomic.StoreUint32(&event, 0)
+	event.Store(0)
 	failure.clear()
 	work = 0
 	Seed(seed)
@@ -68,8 +68,8 @@ func (Run) SetWork(n uint64) { work = n }
 func (Run) Work() uint64 { return work }
 
 // skips counts the visits of each annotation that a panic skipped.
-var skips [maxIDs]uint32
+var skips [maxIDs]atomic.Uint32
 
 // Skipped returns how many visits to an annotation were skipped in this process
 // because its expression panicked.
-func (Run) Skipped(id ID) uint32 { return atomic.LoadUint32(&skips[id]) }
+func (Run) Skipped(id ID) uint32 { return skips[id].Load() }

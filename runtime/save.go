@@ -4,7 +4,6 @@ package ijon
 
 import (
 	"reflect"
-	"sync/atomic"
 	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
@@ -132,10 +131,10 @@ func (Run) Hurry(hasty bool) { snapshots.hasty = hasty }
 // save is Step when an engine has asked for the state after this event.
 func (s *Saved) save() {
 	snapshots.at = 0
-	if atomic.LoadUint64(&ctxNow) != 0 {
+	if ctxNow.Load() != 0 {
 		return
 	}
-	s.event, s.xor = Event(), atomic.LoadUint64(&xorNow)
+	s.event, s.xor = Event(), xorNow.Load()
 	s.random = random
 	s.draws.Save()
 	s.counters = append(s.counters[:0], Cov[CovBase:CovBase+injected.Counters]...)
@@ -158,8 +157,8 @@ func (s *Saved) save() {
 func (s *Saved) restore() {
 	clearFeedback()
 	copy(Cov[CovBase:CovBase+injected.Counters], s.counters)
-	atomic.StoreUint32(&event, s.event)
-	atomic.StoreUint64(&xorNow, s.xor)
+	event.Store(s.event)
+	xorNow.Store(s.xor)
 	random = s.random
 	s.draws.Restore(movedPointer)
 	for i, m := range maps {

@@ -2,7 +2,10 @@
 
 package ijon
 
-import "sync/atomic"
+import (
+	"cmp"
+	"sync/atomic"
+)
 
 // A Layout is how a harness reads its bytes: a header, then records of a fixed
 // width, one for each event. A mutation of one record never shifts the ones after it, and an engine may delete, duplicate and splice
@@ -47,15 +50,7 @@ type Kind struct {
 }
 
 // Share is the weight as a factor: 0 if it is negative, else at least 1.
-func (k Kind) Share() int {
-	switch {
-	case k.Weight < 0:
-		return 0
-	case k.Weight == 0:
-		return 1
-	}
-	return k.Weight
-}
+func (k Kind) Share() int { return max(cmp.Or(k.Weight, 1), 0) }
 
 // A Field describes what a byte of an event selects, so that an engine can retarget
 // many events to another node.
@@ -82,7 +77,7 @@ func Schedule(l Layout) { schedule = l }
 // is unstructured.
 func Declared() Layout { return schedule }
 
-var event uint32
+var event atomic.Uint32
 
 // Step ends an event of the schedule: what is observed from now on belongs to
 // the next one.
@@ -91,7 +86,7 @@ func Step() {
 		return
 	}
 	pairUp()
-	n := atomic.AddUint32(&event, 1)
+	n := event.Add(1)
 	if n == snapshots.at {
 		snapshots.into.save()
 	}
@@ -118,5 +113,5 @@ func Event() uint32 {
 	if clock != nil {
 		return clock()
 	}
-	return atomic.LoadUint32(&event)
+	return event.Load()
 }

@@ -29,20 +29,20 @@ type seqStep struct {
 func (q *sequence) sample(words []uint64, events uint64) {
 	before := words[q.word]
 	now := uint64(0)
-	for k := 1; before>>uint(k) != 0; k++ {
-		if before>>uint(k)&1 == 0 {
+	for k := 1; before>>k != 0; k++ {
+		if before>>k&1 == 0 {
 			continue
 		}
 		step := &q.steps[k]
 		if events&step.event != 0 {
-			now |= 2 << uint(k)
+			now |= 2 << k
 			hitBin(q.prefix[k])
 		}
 		if !step.next && events&step.forbid == 0 {
-			now |= 1 << uint(k)
+			now |= 1 << k
 		}
 	}
-	if now>>uint(len(q.steps)) != 0 { // a match
+	if now>>len(q.steps) != 0 { // a match
 		now = 0
 	}
 	if events&q.steps[0].event != 0 {
@@ -102,5 +102,5 @@ func (b *builder) event(i int) (bit uint64, err error) {
 	if i < 0 || i >= len(b.spec.Events) {
 		return 0, fmt.Errorf("there is no event %d: the group has %d", i, len(b.spec.Events))
 	}
-	return 1 << uint(i), nil
+	return 1 << i, nil
 }

@@ -63,14 +63,13 @@ func TestStateStartsAnewInEachRun(t *testing.T) {
 
 func TestMoreInstancesThanThereIsRoomForAreCounted(t *testing.T) {
 	id := Declare(VerbState, "many")
-	before := dropped
 	n := len(observed(t, func() {
 		for i := range uint64(numInstances + 10) {
 			State(id, i, v(i))
 		}
 	}).Touched(Values, nil))
-	if n == 0 || dropped == before {
-		t.Errorf("%d cells, %d dropped", n, dropped-before)
+	if n == 0 || n > numInstances {
+		t.Errorf("%d cells, want at most one for each of %d instances", n, numInstances)
 	}
 	if n := cells(t, func() { State(id, 1, v(1)) }); n != 1 {
 		t.Errorf("%d cells in the next run, want 1", n)
@@ -151,7 +150,7 @@ func TestContextIsFoldedInUntilItIsLeft(t *testing.T) {
 			if got := cells(t, tt.run); got != tt.want {
 				t.Errorf("%d cells, want %d", got, tt.want)
 			}
-			if got := cells(t, report); got != 1 || ctxNow != 0 || xorNow != 0 {
+			if got := cells(t, report); got != 1 || ctxNow.Load() != 0 || xorNow.Load() != 0 {
 				t.Errorf("the next run starts in a context")
 			}
 		})
@@ -164,9 +163,9 @@ func TestContextOfAnEarlierRunChangesNothing(t *testing.T) {
 	observed(t, func() {
 		g := CtxEnter()
 		Ctx(1, v(6))
-		in := ctxNow
+		in := ctxNow.Load()
 		CtxExit(f)
-		if ctxNow != in || in == 0 {
+		if ctxNow.Load() != in || in == 0 {
 			t.Error("the frame of an earlier run closed one of this")
 		}
 		CtxExit(g)
@@ -181,7 +180,7 @@ func TestContextsOfSeveralGoroutinesAreAmbiguous(t *testing.T) {
 		Ctx(1, v(5))
 		SetTuple(set, v(1))
 	}
-	ambiguous = 0
+	ambiguous.Store(false)
 	observed(t, func() {
 		for range 2 * lookEvery {
 			use()
@@ -205,7 +204,7 @@ func TestContextsOfSeveralGoroutinesAreAmbiguous(t *testing.T) {
 	if !(Run{}).CtxAmbiguous() {
 		t.Error("three goroutines went unnoticed")
 	}
-	ambiguous = 0
+	ambiguous.Store(false)
 }
 
 func TestStackIsAKeyOfTheCallers(t *testing.T) {
@@ -272,7 +271,7 @@ func TestSituationsAreInertWithoutAnEngine(t *testing.T) {
 	Until(id, 0, true)
 	CtxLeave(0)
 	CtxExit(f)
-	if n := len(Run{}.Touched(Values, nil)); n != 0 || ctxNow != 0 || xorNow != 0 || Stack() != 0 {
+	if n := len(Run{}.Touched(Values, nil)); n != 0 || ctxNow.Load() != 0 || xorNow.Load() != 0 || Stack() != 0 {
 		t.Errorf("%d cells, context %x, xor %x", n, ctxNow, xorNow)
 	}
 }
@@ -304,7 +303,7 @@ func TestSituationsOnManyGoroutines(t *testing.T) {
 	if len(r.Touched(Values, nil)) == 0 || len(r.Touched(Slots, nil)) == 0 {
 		t.Error("nothing was observed")
 	}
-	ambiguous = 0
+	ambiguous.Store(false)
 }
 
 func TestSituationsDoNotAllocate(t *testing.T) {

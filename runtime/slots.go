@@ -11,30 +11,28 @@ const numSlots = 1 << 12
 var slots slotMap
 
 type slotMap struct {
-	key     [numSlots]uint64 // hash of (annotation, by), kept across runs; 0 is free
-	id      [numSlots]uint32
-	by      [numSlots]uint64
-	value   [numSlots]uint64
-	event   [numSlots]uint32 // in which it got its value
-	retired [numSlots]uint32 // whether until was true
-	unseen  [numSlots]bool   // the listeners have yet to hear of the value
-	touched list             // slots with a value
+	key     [numSlots]atomic.Uint64 // hash of (annotation, by), kept across runs; 0 is free
+	id      [numSlots]atomic.Uint32
+	by      [numSlots]atomic.Uint64
+	value   [numSlots]atomic.Uint64
+	event   [numSlots]atomic.Uint32 // in which it got its value
+	retired [numSlots]atomic.Bool   // whether until was true
+	unseen  [numSlots]bool          // the listeners have yet to hear of the value
+	touched list                    // slots with a value
 }
 
 func (s *slotMap) clear() {
-	for k, n := uint32(0), s.touched.len(); k < n; k++ {
-		i := s.touched.at(k)
-		atomic.StoreUint64(&s.value[i], 0)
-		atomic.StoreUint32(&s.retired[i], 0)
+	for i := range s.touched.all {
+		s.value[i].Store(0)
+		s.retired[i].Store(false)
 		s.unseen[i] = false
 	}
 	s.touched.empty()
 }
 
 func (s *slotMap) save(to []uint64) []uint64 {
-	for k, n := uint32(0), s.touched.len(); k < n; k++ {
-		i := s.touched.at(k)
-		to = append(to, i, atomic.LoadUint64(&s.value[i]), uint64(atomic.LoadUint32(&s.event[i])), uint64(atomic.LoadUint32(&s.retired[i])))
+	for i := range s.touched.all {
+		to = append(to, i, s.value[i].Load(), uint64(s.event[i].Load()), bitOf(s.retired[i].Load()))
 	}
 	return to
 }
@@ -43,21 +41,20 @@ func (s *slotMap) load(from []uint64) {
 	for ; len(from) > 0; from = from[4:] {
 		i := from[0]
 		s.touched.add(i)
-		atomic.StoreUint64(&s.value[i], from[1])
-		atomic.StoreUint32(&s.event[i], uint32(from[2]))
-		atomic.StoreUint32(&s.retired[i], uint32(from[3]))
+		s.value[i].Store(from[1])
+		s.event[i].Store(uint32(from[2]))
+		s.retired[i].Store(from[3] != 0)
 	}
 }
 
 func (s *slotMap) read(buf []Touch) []Touch {
-	for k, n := uint32(0), s.touched.len(); k < n; k++ {
-		i := s.touched.at(k)
+	for i := range s.touched.all {
 		buf = append(buf, Touch{
-			ID:      ID(atomic.LoadUint32(&s.id[i])),
-			Element: atomic.LoadUint64(&s.by[i]),
-			Value:   atomic.LoadUint64(&s.value[i]),
-			Event:   atomic.LoadUint32(&s.event[i]),
-			Retired: atomic.LoadUint32(&s.retired[i]) == 1,
+			ID:      ID(s.id[i].Load()),
+			Element: s.by[i].Load(),
+			Value:   s.value[i].Load(),
+			Event:   s.event[i].Load(),
+			Retired: s.retired[i].Load(),
 		})
 	}
 	return buf
@@ -71,26 +68,24 @@ func (s *slotMap) add(t Touch) {
 	if i < 0 {
 		return
 	}
-	if old := s.value[i]; t.Value > old {
-		s.value[i], s.event[i] = t.Value, t.Event
+	if old := s.value[i].Load(); t.Value > old {
+		s.value[i].Store(t.Value)
+		s.event[i].Store(t.Event)
 		if old == 0 {
 			s.touched.add(uint64(i))
 		}
 	}
 	if t.Retired {
-		s.retired[i] = 1
+		s.retired[i].Store(true)
 	}
 }
-
-// dropped counts what found no place in a full table, in the life of the process.
-var dropped uint32
 
 // find finds or makes the slot of (id, by); -1 when the table is full.
 func (s *slotMap) find(id ID, by uint64) int {
 	i, fresh := claim(s.key[:], id, by)
 	if fresh {
-		atomic.StoreUint64(&s.by[i], by)
-		atomic.StoreUint32(&s.id[i], uint32(id))
+		s.by[i].Store(by)
+		s.id[i].Store(uint32(id))
 	}
 	return i
 }
@@ -100,22 +95,21 @@ func keyOf(id ID, by uint64) uint64 { return some(mix(uint64(id)+1) ^ mix(by+Has
 
 // claim finds the place of (id, by) among keys, of which there is a power of two, or
 // makes it; -1 when all are taken.
-func claim(keys []uint64, id ID, by uint64) (i int, fresh bool) {
+func claim(keys []atomic.Uint64, id ID, by uint64) (i int, fresh bool) {
 	key := keyOf(id, by)
 	for n, i := 0, int(key); n < len(keys); n, i = n+1, i+1 {
 		i &= len(keys) - 1
-		k := atomic.LoadUint64(&keys[i])
+		k := keys[i].Load()
 		if k == 0 {
-			if atomic.CompareAndSwapUint64(&keys[i], 0, key) {
+			if keys[i].CompareAndSwap(0, key) {
 				return i, true
 			}
-			k = atomic.LoadUint64(&keys[i])
+			k = keys[i].Load()
 		}
 		if k == key {
 			return i, false
 		}
 	}
-	atomic.AddUint32(&dropped, 1)
 	return -1, false
 }
 
@@ -130,14 +124,14 @@ func raise(id ID, by, ord uint64) {
 		return
 	}
 	for {
-		old := atomic.LoadUint64(&slots.value[i])
+		old := slots.value[i].Load()
 		if ord <= old {
 			return
 		}
-		if !atomic.CompareAndSwapUint64(&slots.value[i], old, ord) {
+		if !slots.value[i].CompareAndSwap(old, ord) {
 			continue
 		}
-		atomic.StoreUint32(&slots.event[i], Event())
+		slots.event[i].Store(Event())
 		if old == 0 {
 			slots.touched.add(uint64(i))
 		}
@@ -175,12 +169,12 @@ func visitRecord(id ID, by uint64) {
 		return
 	}
 	slots.unseen[i] = false
-	visit(VisitRecord, id, by, atomic.LoadUint64(&slots.value[i]))
+	visit(VisitRecord, id, by, slots.value[i].Load())
 }
 
 // retire marks the slot of (id, by), if it has a value.
 func retire(id ID, by uint64) {
-	if i := slots.find(id, by); i >= 0 && atomic.LoadUint64(&slots.value[i]) != 0 {
-		atomic.StoreUint32(&slots.retired[i], 1)
+	if i := slots.find(id, by); i >= 0 && slots.value[i].Load() != 0 {
+		slots.retired[i].Store(true)
 	}
 }

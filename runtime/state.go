@@ -10,9 +10,9 @@ const numInstances = 1 << 12
 // open addressing. For an agree annotation that is the first value of each key,
 // and its action the event in which it came.
 type instances struct {
-	key    [numInstances]uint64 // hash of (group, by); 0 free
-	now    [numInstances]uint64 // situation; 0 none yet
-	action [numInstances]uint64 // being applied; 0 none
+	key    [numInstances]atomic.Uint64 // hash of (group, by); 0 free
+	now    [numInstances]atomic.Uint64 // situation; 0 none yet
+	action [numInstances]atomic.Uint64 // being applied; 0 none
 	list   list
 }
 
@@ -20,19 +20,17 @@ var insts instances
 
 // clear forgets the instances of the run.
 func (in *instances) clear() {
-	for k, n := uint32(0), in.list.len(); k < n; k++ {
-		i := in.list.at(k)
-		atomic.StoreUint64(&in.now[i], 0)
-		atomic.StoreUint64(&in.action[i], 0)
-		atomic.StoreUint64(&in.key[i], 0)
+	for i := range in.list.all {
+		in.now[i].Store(0)
+		in.action[i].Store(0)
+		in.key[i].Store(0)
 	}
 	in.list.empty()
 }
 
 func (in *instances) save(to []uint64) []uint64 {
-	for k, n := uint32(0), in.list.len(); k < n; k++ {
-		i := in.list.at(k)
-		to = append(to, i, atomic.LoadUint64(&in.key[i]), atomic.LoadUint64(&in.now[i]), atomic.LoadUint64(&in.action[i]))
+	for i := range in.list.all {
+		to = append(to, i, in.key[i].Load(), in.now[i].Load(), in.action[i].Load())
 	}
 	return to
 }
@@ -41,9 +39,9 @@ func (in *instances) load(from []uint64) {
 	for ; len(from) > 0; from = from[4:] {
 		i := from[0]
 		in.list.add(i)
-		atomic.StoreUint64(&in.key[i], from[1])
-		atomic.StoreUint64(&in.now[i], from[2])
-		atomic.StoreUint64(&in.action[i], from[3])
+		in.key[i].Store(from[1])
+		in.now[i].Store(from[2])
+		in.action[i].Store(from[3])
 	}
 }
 
@@ -72,10 +70,10 @@ func State(group ID, by, hash uint64) {
 	}
 	now := some(hash)
 	before := swap(&insts.now[i], now)
-	action := atomic.LoadUint64(&insts.action[i])
+	action := insts.action[i].Load()
 	if action == 0 {
 		if g := insts.find(group, wholeGroup); g >= 0 {
-			action = atomic.LoadUint64(&insts.action[g])
+			action = insts.action[g].Load()
 		}
 	}
 	if Tracing() {
@@ -98,25 +96,20 @@ func ActionBy(group ID, by, hash uint64) {
 		return
 	}
 	if i := insts.find(group, by); i >= 0 {
-		atomic.StoreUint64(&insts.action[i], some(hash))
+		insts.action[i].Store(some(hash))
 	}
 	if Tracing() {
 		noteOfGroup(group, hash, true)
 	}
 }
 
-// swap is [atomic.SwapUint64] for a word that seldom changes. A load is much cheaper than a store.
-func swap(word *uint64, value uint64) (old uint64) {
-	if atomic.LoadUint64(word) == value {
+// swap is [atomic.Uint64.Swap] for a word that seldom changes. A load is much cheaper than a store.
+func swap(word *atomic.Uint64, value uint64) (old uint64) {
+	if word.Load() == value {
 		return value
 	}
-	return atomic.SwapUint64(word, value)
+	return word.Swap(value)
 }
 
 // some is a hash that is not 0, because 0 means that there is none.
-func some(hash uint64) uint64 {
-	if hash == 0 {
-		return 1
-	}
-	return hash
-}
+func some(hash uint64) uint64 { return max(hash, 1) }

@@ -28,7 +28,7 @@ type tuple struct {
 }
 
 // unsettled reports whether some tuple has samples that are not among the hits.
-var unsettled uint32
+var unsettled atomic.Bool
 
 func (t *tally) make(points []point) {
 	size := uint64(1)
@@ -81,7 +81,7 @@ func (g *Group) count(key uint64, bins []int) binRef {
 		u.bad = g.hit(bins)
 	default:
 		if u.more++; u.more == 1 {
-			atomic.StoreUint32(&unsettled, 1)
+			unsettled.Store(true)
 		}
 	}
 	return u.bad
@@ -111,7 +111,7 @@ func (g *Group) settle() {
 
 // settle makes the hits of all groups complete. What reads hits calls it.
 func (r *registry) settle() {
-	if atomic.SwapUint32(&unsettled, 0) == 0 {
+	if !unsettled.Swap(false) {
 		return
 	}
 	for _, g := range r.allGroups() {

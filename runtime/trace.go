@@ -152,10 +152,9 @@ func Show(operand string, hash uint64) bool {
 	text := operand + " = " + valuesOf(hash)
 	shown.Lock()
 	defer shown.Unlock()
-	if slices.Contains(shown.list, text) {
-		return true
+	if !slices.Contains(shown.list, text) {
+		shown.list = append(shown.list, text)
 	}
-	shown.list = append(shown.list, text)
 	return true
 }
 
@@ -203,8 +202,6 @@ func traceValue(id ID, by uint64, value func(a Annotation) string) {
 	})
 }
 
-func traceSet(id ID, hash uint64) { traceAgreed(id, 0, hash) }
-
 // ofGroup is the key of a note that is shown later, when another enumeration may have had
 // the same number.
 func ofGroup(group ID, hash uint64, action bool) uint64 {
@@ -231,7 +228,7 @@ func traceSlot(id ID, by, ord uint64) {
 	traceValue(id, by, func(a Annotation) string { return a.Format(ord) })
 }
 
-func traceAgreed(id ID, by, hash uint64) {
+func traceTuple(id ID, by, hash uint64) {
 	traceValue(id, by, func(Annotation) string { return valuesOf(hash) })
 }
 

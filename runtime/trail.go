@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -194,7 +195,7 @@ func (Run) ValueNames(hash uint64) (plain, named string) {
 		text := tupleText(hash, nil)
 		return text, text
 	}
-	before := append([]byte(nil), Counters()...)
+	before := slices.Clone(Counters())
 	defer copy(Counters(), before)
 	var numbers, names []string
 	for i := range tuple {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/bits"
+	"slices"
 )
 
 // transitions are those of one point. The ones between two bins are looked up;
@@ -159,10 +160,7 @@ func (b *builder) allPairs(t *transitions, p *PointSpec, paths []PathSpec) error
 
 func (t *transitions) setPair(from, to int, c binRef) {
 	if t.pairs == nil {
-		t.pairs = make([]binRef, t.bins*t.bins)
-		for i := range t.pairs {
-			t.pairs[i] = noBin
-		}
+		t.pairs = slices.Repeat([]binRef{noBin}, t.bins*t.bins)
 	}
 	t.pairs[from*t.bins+to] = c
 }
@@ -202,15 +200,7 @@ func checkPath(p *PointSpec, s *PathSpec) error {
 	return nil
 }
 
-func (s StepSpec) positions() int {
-	switch {
-	case s.Goto > 0:
-		return s.Goto
-	case s.Max > 0:
-		return s.Max
-	}
-	return 1
-}
+func (s StepSpec) positions() int { return max(s.Goto, s.Max, 1) }
 
 func newPath(c binRef, bins int, steps []StepSpec) path {
 	p := path{bin: c, match: make([]uint64, bins), skip: make([]uint64, maxPositions+1)}
@@ -218,18 +208,18 @@ func newPath(c binRef, bins int, steps []StepSpec) path {
 	for _, s := range steps {
 		n := s.positions()
 		for i := at; i < at+n; i++ {
-			p.match[s.Bin] |= 1 << uint(i)
+			p.match[s.Bin] |= 1 << i
 			if s.Goto > 0 {
-				p.wait |= 1 << uint(i)
+				p.wait |= 1 << i
 			}
 		}
 		for i := s.Min; s.Max > 0 && i < s.Max; i++ {
-			p.may |= 1 << uint(at+i)
-			p.skip[at+i] = 1 << uint(at+n)
+			p.may |= 1 << (at + i)
+			p.skip[at+i] = 1 << (at + n)
 		}
 		at += n
 	}
-	p.final = 1 << uint(at)
+	p.final = 1 << at
 	return p
 }
 

@@ -49,7 +49,7 @@ func (g *Group) sampleAndVisit(key, by uint64, object any, events uint64, bins [
 
 	for _, l := range hearers {
 		if l.EndsProcess && bad != noBin {
-			g.fail(bad)
+			fail(violationOf(bad))
 			bad = noBin // the violation is known
 		}
 		if meets && l.Sample != nil {

@@ -2,8 +2,6 @@
 
 package ijon
 
-import "sync/atomic"
-
 // A NamedVisit is a [Visit] in the words of a scenario, such as the name "role" and the value "Leader". Unlike an ID,
 // a name means the same in each process and each build.
 type NamedVisit struct {
@@ -37,7 +35,7 @@ func (v Visit) Named() (n NamedVisit, ok bool) {
 		a := describe(v.ID)
 		return NamedVisit{Name: a.AntecedentName()}, true
 	case VisitRecord:
-		retired := atomic.LoadUint32(&slots.retired[slots.find(v.ID, v.By)]) == 1
+		retired := slots.retired[slots.find(v.ID, v.By)].Load()
 		n = NamedVisit{Value: describe(v.ID).Format(v.Value), Holds: true, Rank: v.Value, Retired: retired}
 	case VisitValue:
 		if n.Holds = wanted.texts && describe(v.ID).Goal != ChangeGoal; n.Holds {

@@ -2,7 +2,10 @@
 
 package history
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // A Change records the value of a key at a revision. A deleted key has the value "".
 type Change struct {
@@ -57,21 +60,16 @@ func (h *History) Explain() error {
 // value is that of a key at a revision.
 func (h *History) value(key string, revision int64) string {
 	for ; revision > h.empty; revision-- {
-		changes := h.changes[revision]
-		for i := len(changes) - 1; i >= 0; i-- {
-			if changes[i].Key == key {
-				return changes[i].Value
+		for _, c := range slices.Backward(h.changes[revision]) {
+			if c.Key == key {
+				return c.Value
 			}
 		}
 	}
 	return ""
 }
 
-func (h *History) hear(revision int64) {
-	if revision > h.newest {
-		h.newest = revision
-	}
-}
+func (h *History) hear(revision int64) { h.newest = max(h.newest, revision) }
 
 // An Operation is a request to the store. Its response must not be older than anything
 // a client had seen when it began.

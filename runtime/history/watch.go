@@ -2,7 +2,7 @@
 
 package history
 
-import "reflect"
+import "slices"
 
 // A Watch must receive every revision from its start: complete, once and in order.
 type Watch struct {
@@ -44,17 +44,15 @@ func (w *Watch) advance(revision int64) {
 	case revision < w.next:
 		w.h.violated(check, "a watch got revision %d again, after %d", revision, w.next-1)
 	}
-	if revision >= w.next {
-		w.next = revision + 1
-	}
+	w.next = max(w.next, revision+1)
 }
 
 // add notes the changes of a revision.
 func (h *History) add(revision int64, changes []Change) {
-	if known, ok := h.changes[revision]; ok && !reflect.DeepEqual(known, changes) {
+	if known, ok := h.changes[revision]; ok && !slices.Equal(known, changes) {
 		h.violated("all watches get the same changes", "revision %d is %v for one watch and %v for another", revision, known, changes)
 	}
-	h.changes[revision] = append([]Change(nil), changes...)
+	h.changes[revision] = slices.Clone(changes)
 	for h.changes[h.complete+1] != nil {
 		h.complete++
 	}

@@ -10,7 +10,7 @@ import (
 
 // A Stream is one end of a stream that the library provides, with checks. The peer has to read what was written, in
 // order and once. When the faults have ended it has to get all of it, and after a Close then EOF. An error other than
-// a timeout excuses the rest of the stream. In a mild run it is a failure, unless this end has closed the
+// a timeout ends the checks of the stream. In a mild run it is a failure, unless this end has closed the
 // stream, or has written data that the peer has refused by its Close; see [Env.GaveUp].
 type Stream struct {
 	raw  io.ReadWriteCloser

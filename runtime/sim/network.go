@@ -159,8 +159,8 @@ func (w *Network) Partition(from, to uint32) {
 		narrate.Change(narrate.Partition, from&all, to&all)
 	}
 	for i := 0; i < w.n; i++ {
-		if from>>uint(i)&1 != 0 {
-			w.cut[i] |= to &^ (1 << uint(i))
+		if from>>i&1 != 0 {
+			w.cut[i] |= to &^ (1 << i)
 		}
 	}
 }
@@ -175,7 +175,7 @@ func (w *Network) Heal() {
 }
 
 // Cut reports whether a link is partitioned.
-func (w *Network) Cut(from, to int) bool { return w.cut[from]>>uint(to)&1 != 0 }
+func (w *Network) Cut(from, to int) bool { return w.cut[from]>>to&1 != 0 }
 
 // Clear drops all queued messages.
 func (w *Network) Clear() {
@@ -203,9 +203,7 @@ func (q *queue) len() int { return len(q.msgs) - q.head }
 func (q *queue) push(msg any) {
 	if q.head > 0 && len(q.msgs) == cap(q.msgs) {
 		n := copy(q.msgs, q.msgs[q.head:])
-		for i := n; i < len(q.msgs); i++ { // or else these would keep their messages alive after the run
-			q.msgs[i] = nil
-		}
+		clear(q.msgs[n:]) // or else these would keep their messages alive after the run
 		q.msgs, q.head = q.msgs[:n], 0
 	}
 	q.msgs = append(q.msgs, msg)
@@ -221,8 +219,6 @@ func (q *queue) pop() any {
 }
 
 func (q *queue) clear() {
-	for i := q.head; i < len(q.msgs); i++ {
-		q.msgs[i] = nil
-	}
+	clear(q.msgs[q.head:])
 	q.msgs, q.head = q.msgs[:0], 0
 }

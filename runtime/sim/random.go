@@ -5,6 +5,7 @@ package sim
 import (
 	"encoding/binary"
 	"math/rand"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -15,15 +16,13 @@ import (
 // so that inputs differ in what they do and not only in its order.
 func Random(rng *rand.Rand, l ijon.Layout, events int, buf []byte) []byte {
 	size := l.Header + events*l.Record
-	if cap(buf) < size {
-		buf = make([]byte, size)
-	}
-	buf = buf[:size]
+	buf = slices.Grow(buf[:0], size)[:size]
 	fill(rng, buf)
 	var limits [256]int
 	total := swarm(rng, l.Kinds, limits[:])
 	for i := range events {
-		buf[l.Header+i*l.Record] = pick(limits[:len(l.Kinds)], rng.Intn(total))
+		kind, _ := slices.BinarySearch(limits[:len(l.Kinds)], rng.Intn(total)+1)
+		buf[l.Header+i*l.Record] = byte(kind)
 	}
 	return buf
 }
@@ -44,15 +43,6 @@ func swarm(rng *rand.Rand, kinds []ijon.Kind, limits []int) int {
 		}
 	}
 	return total
-}
-
-func pick(limits []int, n int) byte {
-	for i, limit := range limits {
-		if n < limit {
-			return byte(i)
-		}
-	}
-	return 0
 }
 
 func fill(rng *rand.Rand, buf []byte) {

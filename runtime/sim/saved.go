@@ -29,7 +29,7 @@ func refuseUnjudged(t T) {
 		worker.Fatal(test, saved.Unjudged(test, "this input, which is only known to fail in the instrumented build"))
 	}
 	for _, v := range note.Env {
-		if name := strings.SplitN(v, "=", 2)[0]; name == v || saved.Lacking([]string{v}) != "" {
+		if name, _, hasValue := strings.Cut(v, "="); !hasValue || saved.Lacking([]string{v}) != "" {
 			worker.Fatal(test, saved.Unjudged(test, "this input, which was found with a value of $"+name+" that may differ now"))
 		}
 	}

@@ -50,21 +50,13 @@ func (f *Format) Seed(data []byte) uint64 {
 // Configuration copies the configuration bytes of data to buf, which has
 // Format.Config bytes.
 func (f *Format) Configuration(data, buf []byte) {
-	n := 0
-	if len(data) > seedBytes {
-		n = copy(buf, data[seedBytes:])
-	}
-	for ; n < len(buf); n++ {
-		buf[n] = 0
-	}
+	n := copy(buf, data[min(len(data), seedBytes):])
+	clear(buf[n:])
 }
 
 // Events returns the number of complete records in data.
 func (f *Format) Events(data []byte) int {
-	if len(data) < f.header() {
-		return 0
-	}
-	return (len(data) - f.header()) / recordBytes
+	return max(len(data)-f.header(), 0) / recordBytes
 }
 
 // Event decodes record i of data.

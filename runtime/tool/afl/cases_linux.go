@@ -18,10 +18,7 @@ func (c *cases) read() ([]byte, bool) {
 	if c.shared == nil {
 		return c.readInput()
 	}
-	n := int(*wordAt(c.shared, 0))
-	if most := len(c.shared) - 4; n > most {
-		n = most
-	}
+	n := min(int(*wordAt(c.shared, 0)), len(c.shared)-4)
 	return c.shared[4 : 4+n : 4+n], true
 }
 

@@ -49,10 +49,7 @@ func (s *supervisor) serveFutex() error {
 // keepDead answers that the child is dead until the tool asks for the next one: it may
 // be about to give the turn to the child.
 func (s *supervisor) keepDead(word *uint32) {
-	for step := int64(1e6); ; step *= 2 {
-		if step > 1e8 {
-			step = 1e8
-		}
+	for step := int64(1e6); ; step = min(2*step, 1e8) {
 		if turn := atomic.LoadUint32(word); turn != turnDead && atomic.CompareAndSwapUint32(word, turn, turnDead) {
 			futexRouse(word)
 		}

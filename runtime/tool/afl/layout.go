@@ -28,13 +28,8 @@ type layout struct {
 // layoutOf puts counter 0 where it is in the pages of the counters' memory,
 // so that these may become pages of the map. They do if k is positive.
 func layoutOf(p Program, s *Settings, page int) layout {
-	l := layout{k: p.First - p.head(page), edges: p.Counters}
-	if l.k < 1 {
-		l.k = 1
-	}
-	if l.k+l.edges > edgeMost {
-		l.edges = edgeMost - l.k
-	}
+	l := layout{k: max(p.First-p.head(page), 1)}
+	l.edges = min(p.Counters, edgeMost-l.k)
 	l.area = roundUp(l.k+l.edges, unit)
 	if !p.Plain && s.annotated() {
 		l.room = areaSize

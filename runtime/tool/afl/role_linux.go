@@ -168,10 +168,7 @@ func (c *Child) open(p Program, r role) error {
 func (c *Child) share(p Program, mem segment, slots bool) error {
 	page := os.Getpagesize()
 	l := layoutOf(p, &c.Settings, page)
-	c.mem = mem
-	if size := l.size(slots); len(mem) > size {
-		c.mem = mem[:size]
-	}
+	c.mem = mem[:min(len(mem), l.size(slots))]
 	if end := l.area + l.room; l.room > 0 && len(c.mem) >= end {
 		c.Area = c.mem[l.area:end]
 	}
@@ -183,15 +180,9 @@ func (c *Child) share(p Program, mem segment, slots bool) error {
 		return nil
 	}
 	if head := p.head(page); page <= p.First && l.k == p.First-head {
-		n := roundUp(l.k+l.edges, page)
-		if most := roundUp(len(c.mem), page); n > most {
-			n = most
-		}
-		return mem.alias(p.Cov[head:], n)
+		return mem.alias(p.Cov[head:], roundUp(min(l.k+l.edges, len(c.mem)), page))
 	}
-	if n := len(c.mem) - l.k; l.edges > n {
-		l.edges = n
-	}
+	l.edges = min(l.edges, len(c.mem)-l.k)
 	c.edges, c.counted = c.mem[l.k:l.k+l.edges], p.Cov[p.First:p.First+l.edges]
 	return nil
 }

@@ -3,6 +3,7 @@
 package afl
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -48,10 +49,7 @@ type Settings struct {
 const defaultMemLimit = 2 << 30
 
 func settings() (Settings, error) {
-	s := Settings{Target: target, MemLimit: defaultMemLimit, Goal: os.Getenv(EnvGoal), tally: os.Getenv(EnvTally)}
-	if name := os.Getenv(EnvTarget); name != "" {
-		s.Target = name
-	}
+	s := Settings{Target: cmp.Or(os.Getenv(EnvTarget), target), MemLimit: defaultMemLimit, Goal: os.Getenv(EnvGoal), tally: os.Getenv(EnvTally)}
 	var err error
 	if s.sync, err = oneOf(EnvSync, "auto", "pipe", "futex"); err != nil {
 		return s, err
@@ -73,10 +71,7 @@ func (s *Settings) annotated() bool { return s.Set || s.Bins || s.Levels || s.Ma
 // oneOf is the value of a variable, which is one of words; the first of them
 // if it is not set.
 func oneOf(name string, words ...string) (string, error) {
-	value := os.Getenv(name)
-	if value == "" {
-		return words[0], nil
-	}
+	value := cmp.Or(os.Getenv(name), words[0])
 	if slices.Contains(words, value) {
 		return value, nil
 	}

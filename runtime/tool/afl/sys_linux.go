@@ -23,7 +23,7 @@ const (
 
 // memory is n bytes at p, which is no memory of Go's.
 func memory(p uintptr, n int) []byte {
-	return (*[1 << 40]byte)(*(*unsafe.Pointer)(unsafe.Pointer(&p)))[:n:n]
+	return unsafe.Slice(*(**byte)(unsafe.Pointer(&p)), n)
 }
 
 // wordAt is four bytes of memory that others share.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -71,15 +72,11 @@ func programs(pid int) (paths []string) {
 		return nil
 	}
 	for line := range strings.SplitSeq(string(text), "\n") {
-		at := strings.IndexByte(line, '/')
-		if at < 0 || !strings.HasPrefix(filepath.Base(line[at:]), "afl-") {
-			continue
-		}
-		if path := line[at:]; len(paths) == 0 || paths[len(paths)-1] != path {
-			paths = append(paths, path)
+		if at := strings.IndexByte(line, '/'); at >= 0 && strings.HasPrefix(filepath.Base(line[at:]), "afl-") {
+			paths = append(paths, line[at:])
 		}
 	}
-	return paths
+	return slices.Compact(paths)
 }
 
 // searches reports whether the tool is one that looks for inputs, as far as that

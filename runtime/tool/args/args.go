@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
 	"testing"
 )
 
@@ -33,10 +34,15 @@ var types = map[string]reflect.Type{
 	"float64": reflect.TypeFor[float64](),
 }
 
-// widths are the bytes of a scalar in the flat form.
-var widths = map[string]int{
-	"bool": 1, "int8": 1, "uint8": 1, "int16": 2, "uint16": 2, "int32": 4, "uint32": 4,
-	"int64": 8, "uint64": 8, "int": 8, "uint": 8, "float32": 4, "float64": 8,
+// width returns the bytes of a scalar in the flat form, and 0 for a string or a slice.
+func width(name string) int {
+	switch name {
+	case "string", "[]byte":
+		return 0
+	case "int", "uint": // the same on every machine
+		return 8
+	}
+	return int(types[name].Size())
 }
 
 // maxPart is the longest string or slice that is not the last one.
@@ -76,18 +82,14 @@ func (s Signature) Values(flat []byte, buf []reflect.Value) []reflect.Value {
 			buf = append(buf, reflect.New(types[name]).Elem())
 		}
 	}
-	parts := 0
 	for i, name := range s {
-		width := widths[name]
-		if width == 0 {
-			parts++
-			continue
+		if size := width(name); size != 0 {
+			var word [8]byte
+			flat = flat[copy(word[:size], flat):]
+			setScalar(buf[i], binary.LittleEndian.Uint64(word[:]))
 		}
-		var word [8]byte
-		flat = flat[copy(word[:width], flat):]
-		setScalar(buf[i], binary.LittleEndian.Uint64(word[:]))
 	}
-	s.setParts(flat, buf, parts)
+	s.setParts(flat, buf, s.parts())
 	return buf
 }
 
@@ -97,16 +99,16 @@ func (s Signature) setParts(flat []byte, buf []reflect.Value, parts int) {
 		return
 	}
 	lengths := flat
-	flat = flat[least(2*(parts-1), len(flat)):]
+	flat = flat[min(2*(parts-1), len(flat)):]
 	for i, name := range s {
-		if widths[name] != 0 {
+		if width(name) != 0 {
 			continue
 		}
 		n := len(flat)
 		if parts--; parts > 0 {
 			var word [2]byte
 			lengths = lengths[copy(word[:], lengths):]
-			n = least(int(binary.LittleEndian.Uint16(word[:])), n)
+			n = min(int(binary.LittleEndian.Uint16(word[:])), n)
 		}
 		if name == "string" {
 			buf[i].SetString(string(flat[:n]))
@@ -115,13 +117,6 @@ func (s Signature) setParts(flat []byte, buf []reflect.Value, parts int) {
 		}
 		flat = flat[n:]
 	}
-}
-
-func least(a, b int) int {
-	if a < b {
-		return a
-	}
-	return b
 }
 
 func setScalar(v reflect.Value, bits uint64) {
@@ -135,8 +130,7 @@ func setScalar(v reflect.Value, bits uint64) {
 	case reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uint:
 		v.SetUint(bits)
 	default:
-		shift := 64 - 8*uint(widths[v.Type().String()])
-		v.SetInt(int64(bits<<shift) >> shift)
+		v.SetInt(int64(bits)) // which keeps as many bits as the type has
 	}
 }
 
@@ -168,10 +162,8 @@ func (s Signature) Flat(values []reflect.Value) ([]byte, error) {
 		if values[i].Type() != types[name] {
 			return nil, fmt.Errorf("value %d is a %v, want %s", i+1, values[i].Type(), name)
 		}
-		var word [8]byte
-		if width := widths[name]; width != 0 {
-			binary.LittleEndian.PutUint64(word[:], scalar(values[i]))
-			flat = append(flat, word[:width]...)
+		if size := width(name); size != 0 {
+			flat = binary.LittleEndian.AppendUint64(flat, scalar(values[i]))[:len(flat)+size]
 			continue
 		}
 		n := values[i].Len()
@@ -179,8 +171,7 @@ func (s Signature) Flat(values []reflect.Value) ([]byte, error) {
 			if n > maxPart {
 				return nil, fmt.Errorf("value %d has %d bytes; only the last string or []byte may be longer than %d (make the long one the last parameter)", i+1, n, maxPart)
 			}
-			binary.LittleEndian.PutUint16(word[:], uint16(n))
-			lengths = append(lengths, word[:2]...)
+			lengths = binary.LittleEndian.AppendUint16(lengths, uint16(n))
 		}
 		if name == "string" {
 			bytes = append(bytes, values[i].String()...)
@@ -188,14 +179,14 @@ func (s Signature) Flat(values []reflect.Value) ([]byte, error) {
 			bytes = append(bytes, values[i].Bytes()...)
 		}
 	}
-	return append(append(flat, lengths...), bytes...), nil
+	return slices.Concat(flat, lengths, bytes), nil
 }
 
 // parts is the number of strings and slices.
 func (s Signature) parts() int {
 	n := 0
 	for _, name := range s {
-		if widths[name] == 0 {
+		if width(name) == 0 {
 			n++
 		}
 	}

@@ -178,8 +178,7 @@ func parseInteger(v reflect.Value, l lit) error {
 	if l.kind != token.INT {
 		return fmt.Errorf("not an integer")
 	}
-	switch v.Kind() {
-	case reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uint:
+	if v.CanUint() {
 		u, err := strconv.ParseUint(l.text, 0, size)
 		v.SetUint(u)
 		return err

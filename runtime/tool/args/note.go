@@ -107,8 +107,8 @@ func NoteOf(file []byte) (n Note) {
 
 // read adds one part to the note.
 func (n *Note) read(part string) {
-	key := strings.SplitN(part, " ", 2)[0]
-	value := strings.TrimSpace(part[len(key):])
+	key, value, _ := strings.Cut(part, " ")
+	value = strings.TrimSpace(value)
 	if text, err := strconv.Unquote(value); err == nil {
 		value = text
 	}

@@ -4,6 +4,7 @@ package corpus
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -74,12 +75,7 @@ func write(dir, path string, data []byte) error {
 		return err
 	}
 	_, err = f.Write(data)
-	if err == nil {
-		err = f.Chmod(0o644) // a corpus is there to be shared
-	}
-	if closeErr := f.Close(); err == nil {
-		err = closeErr
-	}
+	err = cmp.Or(err, f.Chmod(0o644), f.Close()) // a corpus is there to be shared
 	if err == nil {
 		err = os.Rename(f.Name(), path)
 	}
@@ -159,8 +155,7 @@ func read(path string) ([]byte, error) {
 
 // cause drops the path that a BadEntry names anyway.
 func cause(err error) error {
-	var p *os.PathError
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*os.PathError](err); ok {
 		return p.Err
 	}
 	return err

@@ -4,10 +4,11 @@ package corpus
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
-	"sort"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -37,21 +38,17 @@ type File struct {
 // parseFile takes the name of a file apart; ok is false for one that does not
 // belong into a queue.
 func parseFile(dir, name string) (f File, ok bool) {
-	rest := strings.TrimPrefix(name, idPrefix)
-	end := strings.IndexByte(rest, ',')
-	if end < 0 {
-		end = len(rest)
-	}
-	id, err := strconv.Atoi(rest[:end])
-	if rest == name || err != nil || id < 0 {
+	rest, hasID := strings.CutPrefix(name, idPrefix)
+	number, _, _ := strings.Cut(rest, ",")
+	id, err := strconv.Atoi(number)
+	if !hasID || err != nil || id < 0 {
 		return File{}, false
 	}
 	f = File{Path: filepath.Join(dir, name), Writer: filepath.Base(filepath.Dir(dir)), ID: id}
-	switch rest = rest[end:]; {
-	case strings.HasPrefix(rest, sigMark) && IsName(rest[len(sigMark):]):
-		f.Name = rest[len(sigMark):]
-	case strings.HasPrefix(rest, deadMark) && IsName(rest[len(deadMark):]):
-		f.Name, f.Dead = rest[len(deadMark):], true
+	for _, mark := range []string{sigMark, deadMark} {
+		if content, ok := strings.CutPrefix(rest, number+mark); ok && IsName(content) {
+			f.Name, f.Dead = content, mark == deadMark
+		}
 	}
 	return f, true
 }
@@ -223,12 +220,7 @@ func listQueue(dir string) ([]File, error) {
 			files = append(files, f)
 		}
 	}
-	sort.Slice(files, func(i, j int) bool {
-		if files[i].ID != files[j].ID {
-			return files[i].ID < files[j].ID
-		}
-		return files[i].Path < files[j].Path
-	})
+	slices.SortFunc(files, func(a, b File) int { return cmp.Or(cmp.Compare(a.ID, b.ID), strings.Compare(a.Path, b.Path)) })
 	return files, nil
 }
 

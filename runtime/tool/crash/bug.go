@@ -2,7 +2,10 @@
 
 package crash
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Prefix begins the message of a panic by which ijongo gives up, whoever has called it.
 const Prefix = "ijongo: "
@@ -90,8 +93,8 @@ func ofNilCluster(frames []Frame) bool {
 
 // belowPanic returns the calls that led to the first panic, without deferred ones.
 func belowPanic(frames []Frame) []Frame {
-	for i := len(frames) - 1; i >= 0; i-- {
-		if frames[i].Func == "panic" {
+	for i, f := range slices.Backward(frames) {
+		if f.Func == "panic" {
 			return frames[i+1:]
 		}
 	}
@@ -136,10 +139,5 @@ func (f Frame) owner() owner {
 }
 
 func some(frames []Frame, o owner) bool {
-	for _, f := range frames {
-		if f.owner() == o {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(frames, func(f Frame) bool { return f.owner() == o })
 }

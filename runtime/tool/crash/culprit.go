@@ -4,6 +4,7 @@ package crash
 
 import (
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -53,8 +54,7 @@ const (
 // belowLogger returns the callers of the outermost function like Panicf, or of the standard loggers.
 // Whatever such a function calls belongs to the logger, as a handler does.
 func belowLogger(frames []Frame) []Frame {
-	for i := len(frames) - 1; i >= 0; i-- {
-		f := frames[i]
+	for i, f := range slices.Backward(frames) {
 		isLogger := f.pkg() == "log" || f.pkg() == "log/slog" || isPhrase(f.name(), loggerVerbs)
 		if isLogger && !f.Creator {
 			return frames[i+1:]

@@ -3,7 +3,6 @@
 package crash
 
 import (
-	"sort"
 	"strconv"
 	"strings"
 )
@@ -41,9 +40,8 @@ func Races(output string) (races []Race, rest string) {
 // Key names the functions that make the two accesses. It depends neither on which came first nor
 // on lines, goroutines or the numbers of closures.
 func (r Race) Key() string {
-	names := []string{accessor(r.Stacks[0]).lasting(), accessor(r.Stacks[1]).lasting()}
-	sort.Strings(names)
-	return names[0] + " and " + names[1]
+	a, b := accessor(r.Stacks[0]).lasting(), accessor(r.Stacks[1]).lasting()
+	return min(a, b) + " and " + max(a, b)
 }
 
 // Brief returns the report without what differs between equal runs, which is the address and the

@@ -2,7 +2,10 @@
 
 package crash
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Report returns the part of the output in which the Go runtime says why it ends the process,
 // or "". A program may also print panics that it recovered, so the part begins with the last
@@ -104,17 +107,10 @@ func firstLine(text string) string { return before(text, "\n") }
 
 // before returns the text before sep, or all of it.
 func before(text, sep string) string {
-	if before0, _, ok := strings.Cut(text, sep); ok {
-		return before0
-	}
+	text, _, _ = strings.Cut(text, sep)
 	return text
 }
 
 func hasPrefix(text string, prefixes ...string) bool {
-	for _, p := range prefixes {
-		if strings.HasPrefix(text, p) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(text, p) })
 }

@@ -6,7 +6,11 @@
 // This package is a part of the ijongo tool. A harness need not import it.
 package delta
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 // Minimize shrinks a failing input with at most budget calls of fails, and returns the
 // smallest one found: first fewer events, then simpler ones. An input without a layout
@@ -20,7 +24,7 @@ import ijon "github.com/ijongo/ijongo/runtime"
 // removal alternate until none helps. If the layout has an idle kind, events are made
 // idle instead of removed.
 func Minimize(input []byte, l ijon.Layout, budget int, fails func([]byte) bool) []byte {
-	m := &minimizer{best: append([]byte(nil), input...), header: l.Header, record: l.Record, budget: budget, fails: fails}
+	m := &minimizer{best: slices.Clone(input), header: l.Header, record: l.Record, budget: budget, fails: fails}
 	if l.Record <= 0 {
 		m.header, m.record = 0, 1
 	}
@@ -63,12 +67,7 @@ func (m *minimizer) try() bool {
 	return true
 }
 
-func (m *minimizer) events() int {
-	if len(m.best) <= m.header {
-		return 0
-	}
-	return (len(m.best) - m.header) / m.record
-}
+func (m *minimizer) events() int { return max(len(m.best)-m.header, 0) / m.record }
 
 // cutTail drops bytes after the last whole event, and then halves the tail as long
 // as the rest fails.
@@ -99,11 +98,7 @@ func (m *minimizer) without(at, n int) bool {
 func (m *minimizer) removeWindows() (removed bool) {
 	for size := (m.events() + 1) / 2; size > 0 && m.budget > 0; size = m.smaller(size) {
 		for at := m.events() - size; at > -size && m.budget > 0; at -= size {
-			from, n := at, size
-			if from < 0 {
-				from, n = 0, size+at
-			}
-			if m.without(from, n) {
+			if m.without(max(at, 0), size+min(at, 0)) {
 				removed = true
 			}
 		}
@@ -223,11 +218,8 @@ func (m *minimizer) blank() (changed bool) {
 		m.trial = append(m.trial[:0], m.best...)
 		at := m.header + n*m.record
 		event := m.trial[at+1 : at+m.record]
-		zero := true
-		for i := range event {
-			zero = zero && event[i] == 0
-			event[i] = 0
-		}
+		zero := slices.Max(event) == 0
+		clear(event)
 		if !zero && m.try() {
 			changed = true
 		}

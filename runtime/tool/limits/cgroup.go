@@ -78,7 +78,7 @@ func (g group) free() int64 {
 			used -= n
 		}
 	}
-	return g.limit - least(used, g.limit)
+	return g.limit - min(used, g.limit)
 }
 
 // read returns the limits of this process. Root precedes all file names, for tests.
@@ -115,7 +115,7 @@ func (c *controller) limited(dirs []string) (groups []group) {
 		g := group{c, dir, None}
 		for _, limit := range c.limits {
 			if n, ok := (counter{dir + "/" + limit.file, limit.key}).value(); ok {
-				g.limit = least(g.limit, n)
+				g.limit = min(g.limit, n)
 			}
 		}
 		if g.limit < huge {

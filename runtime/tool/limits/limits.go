@@ -29,16 +29,12 @@ type Amount struct {
 
 // Fit returns how many jobs fit into a if each has a need: at most n, and at least 1.
 func (a Amount) Fit(n int, need Amount) int {
-	fit := least(int64(n), least(a.Memory/need.Memory, a.Tasks/need.Tasks))
-	if fit < 1 {
-		return 1
-	}
-	return int(fit)
+	return int(max(1, min(int64(n), a.Memory/need.Memory, a.Tasks/need.Tasks)))
 }
 
 // Min returns the lesser of each resource.
 func (a Amount) Min(b Amount) Amount {
-	return Amount{least(a.Memory, b.Memory), least(a.Tasks, b.Tasks)}
+	return Amount{min(a.Memory, b.Memory), min(a.Tasks, b.Tasks)}
 }
 
 // String names the resources that have a limit.
@@ -53,13 +49,6 @@ func (a Amount) String() string {
 	return strings.Join(parts, " and ")
 }
 
-func least(a, b int64) int64 {
-	if a < b {
-		return a
-	}
-	return b
-}
-
 // Limits are those of a process.
 type Limits struct {
 	proc          string    // where procfs is
@@ -71,25 +60,17 @@ type Limits struct {
 	pressure      string    // the file that says for how long processes have waited for memory
 }
 
-var host struct {
-	sync.Once
-	*Limits
-}
-
 // Host returns the limits of this process, as they were at the first call.
-func Host() *Limits {
-	host.Do(func() { host.Limits = read("") })
-	return host.Limits
-}
+var Host = sync.OnceValue(func() *Limits { return read("") })
 
 // Free returns what is left now. The page cache counts as free.
 func (l *Limits) Free() Amount {
 	free := Amount{None, l.freeOfUser()}
 	for _, g := range l.memory {
-		free.Memory = least(free.Memory, g.free())
+		free.Memory = min(free.Memory, g.free())
 	}
 	for _, g := range l.tasks {
-		free.Tasks = least(free.Tasks, g.free())
+		free.Tasks = min(free.Tasks, g.free())
 	}
 	return free
 }

@@ -59,7 +59,7 @@ func (l *Limits) fatalGroups(dirs []string) []group {
 			whole = true
 		}
 		if n, ok := (counter{file: dir + "/memory.swap.max"}).value(); ok {
-			swap = least(swap, n)
+			swap = min(swap, n)
 		}
 	}
 	if !whole || swap > 0 {
@@ -95,11 +95,11 @@ func (l *Limits) guard(kill func(), stop <-chan struct{}) error {
 		select {
 		case <-stop:
 			return nil
-		case <-time.After(time.Duration(least(free/fastestGrowth, 1000)) * time.Millisecond):
+		case <-time.After(time.Duration(min(free/fastestGrowth, 1000)) * time.Millisecond):
 		}
 		free = None
 		for _, g := range l.fatal {
-			free = least(free, g.free())
+			free = min(free, g.free())
 		}
 		if free < guardReserve {
 			kill()

@@ -37,7 +37,7 @@ func (l *Limits) freeOfUser() int64 {
 	if _, err := fmt.Sscanf(l.lines("loadavg")[0], "%s %s %s %d/%d", &load, &load, &load, &running, &used); err != nil || l.nproc-used < plenty {
 		used = l.tasksOfUser()
 	}
-	return l.nproc - least(used, l.nproc)
+	return l.nproc - min(used, l.nproc)
 }
 
 func (l *Limits) tasksOfUser() (n int64) {

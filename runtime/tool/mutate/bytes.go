@@ -4,6 +4,7 @@ package mutate
 
 import (
 	"encoding/binary"
+	"slices"
 	"strconv"
 )
 
@@ -27,8 +28,8 @@ func newByteMutator(r *RNG, maxLen int, v Vocabulary) *byteMutator {
 }
 
 func (s *byteMutator) Lengths() []int {
-	all := []int{least(firstBytes, s.max)}
-	for n := 4 * firstBytes; n <= least(lastBytes, s.max); n *= 4 {
+	all := []int{min(firstBytes, s.max)}
+	for n := 4 * firstBytes; n <= min(lastBytes, s.max); n *= 4 {
 		all = append(all, n)
 	}
 	return all
@@ -57,8 +58,8 @@ func (s *byteMutator) Extend(input []byte) []byte {
 }
 
 func (s *byteMutator) Grow(input []byte, n int) []byte {
-	at := least(len(input), s.max)
-	input = input[:at+least(n, s.max-at)]
+	at := min(len(input), s.max)
+	input = input[:at+min(n, s.max-at)]
 	s.rng.Fill(input[at:])
 	return input
 }
@@ -67,7 +68,7 @@ func (s *byteMutator) room(input []byte) int { return s.max - len(input) }
 
 // Mutate makes one to sixteen changes.
 func (s *byteMutator) Mutate(input []byte, parent, other *Parent) []byte {
-	return s.stack(input[:least(len(input), s.max)], parent, other, s.ready)
+	return s.stack(input[:min(len(input), s.max)], parent, other, s.ready)
 }
 
 // ready makes sure that there is a byte.
@@ -101,12 +102,12 @@ func (s *byteMutator) changes(v Vocabulary) []mutator {
 
 // block is a block of n bytes, mostly a small one.
 func (s *byteMutator) block(n int) (at, size int) {
-	size = 1 + s.rng.Intn(least(n, 1<<uint(s.rng.Intn(10))))
+	size = 1 + s.rng.Intn(min(n, 1<<s.rng.Intn(10)))
 	return s.rng.Intn(n - size + 1), size
 }
 
 func (s *byteMutator) flip(input []byte) []byte {
-	input[s.rng.Intn(len(input))] ^= 1 << uint(s.rng.Intn(8))
+	input[s.rng.Intn(len(input))] ^= 1 << s.rng.Intn(8)
 	return input
 }
 
@@ -128,7 +129,7 @@ type word struct {
 
 // word is a number of 1, 2, 4 or 8 bytes somewhere in input.
 func (s *byteMutator) word(input []byte) word {
-	width := 1 << uint(s.rng.Intn(4))
+	width := 1 << s.rng.Intn(4)
 	if width > len(input) {
 		width = 1
 	}
@@ -178,12 +179,12 @@ func (s *byteMutator) interesting(input []byte) []byte {
 
 func (s *byteMutator) delete(input []byte) []byte {
 	at, size := s.block(len(input))
-	return remove(input, at, size)
+	return slices.Delete(input, at, at+size)
 }
 
 // insert inserts a few random bytes.
 func (s *byteMutator) insert(input []byte) []byte {
-	size := least(1+s.rng.Intn(firstBytes), s.room(input))
+	size := min(1+s.rng.Intn(firstBytes), s.room(input))
 	at := s.rng.Intn(len(input) + 1)
 	input = open(input, at, size)
 	s.rng.Fill(input[at : at+size])
@@ -249,7 +250,7 @@ func (s *byteMutator) number(input []byte) []byte {
 	case 3:
 		v /= 2
 	default:
-		v = s.rng.Next() >> uint(s.rng.Intn(64))
+		v = s.rng.Next() >> s.rng.Intn(64)
 	}
 	var text [maxDigits]byte
 	return s.put(input, at, end, strconv.AppendUint(text[:0], v, 10))
@@ -275,15 +276,10 @@ func isDigit(b byte) bool { return '0' <= b && b <= '9' }
 
 // put replaces bytes by others, as far as there is room.
 func (s *byteMutator) put(input []byte, at, end int, by []byte) []byte {
-	if more := len(by) - (end - at); more > s.room(input) {
+	if len(by)-(end-at) > s.room(input) {
 		return input
-	} else if more > 0 {
-		input = open(input, end, more)
-	} else if more < 0 {
-		input = remove(input, end+more, -more)
 	}
-	copy(input[at:], by)
-	return input
+	return slices.Replace(input, at, end, by...)
 }
 
 // splice puts a block of another input over, or between, the bytes of input.
@@ -304,7 +300,7 @@ func (s *byteMutator) cross(input []byte) []byte {
 	}
 	input = input[:s.rng.Intn(len(input)+1)]
 	rest := other[s.rng.Intn(len(other)):]
-	return append(input, rest[:least(len(rest), s.room(input))]...)
+	return append(input, rest[:min(len(rest), s.room(input))]...)
 }
 
 // token puts a word of the dictionary over, or between, the bytes of input.
@@ -317,11 +313,7 @@ func (s *byteMutator) token(input []byte) []byte {
 func (s *byteMutator) paste(input, block []byte) []byte {
 	at := s.rng.Intn(len(input) + 1)
 	if s.rng.Intn(2) == 0 && len(block) <= s.room(input) {
-		// At the end first: opening a gap would move a block of input itself.
-		end := len(input)
-		input = append(input, block...)
-		rotate(input[at:], end-at)
-		return input
+		return slices.Insert(input, at, block...)
 	}
 	copy(input[at:], block)
 	return input

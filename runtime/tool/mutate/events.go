@@ -2,7 +2,11 @@
 
 package mutate
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 // changes are those to a schedule that has events.
 func (s *scheduler) changes(v Vocabulary) []mutator {
@@ -28,7 +32,7 @@ func (s *scheduler) changes(v Vocabulary) []mutator {
 
 // window is a window of events, mostly a small one.
 func (s *scheduler) window(n int) (at, size int) {
-	size = 1 + s.rng.Intn(least(n, 1<<uint(s.rng.Intn(7))))
+	size = 1 + s.rng.Intn(min(n, 1<<s.rng.Intn(7)))
 	return s.rng.Intn(n - size + 1), size
 }
 
@@ -92,7 +96,7 @@ func (s *scheduler) insert(input []byte) []byte {
 
 func (s *scheduler) remove(input []byte) []byte {
 	at, size := s.window(s.Units(input))
-	return remove(input, s.at(at), size*s.record)
+	return slices.Delete(input, s.at(at), s.at(at+size))
 }
 
 // repeat inserts copies of a window of events after it, up to four.
@@ -154,7 +158,7 @@ func (s *scheduler) newAt(e *Parent) int {
 	if len(e.NewAt) == 0 {
 		return 0
 	}
-	return least(e.NewAt[s.rng.Intn(len(e.NewAt))], s.Units(e.Data))
+	return min(e.NewAt[s.rng.Intn(len(e.NewAt))], s.Units(e.Data))
 }
 
 // cross goes on with the rest of another schedule from some event on: from the
@@ -167,21 +171,21 @@ func (s *scheduler) cross(input []byte) []byte {
 	}
 	at := s.rng.Intn(n + 1)
 	if mark := s.newAt(s.parent); mark > 0 && s.rng.Intn(2) == 0 {
-		at = least(mark, n)
+		at = min(mark, n)
 	}
 	from := at
 	if from >= m || s.rng.Intn(2) == 0 {
 		from = s.rng.Intn(m)
 	}
 	input = input[:s.at(at)]
-	return append(input, s.part(other, from, least(m-from, s.room(input)))...)
+	return append(input, s.part(other, from, min(m-from, s.room(input)))...)
 }
 
 // regrow goes on in a new way from an event near the end.
 func (s *scheduler) regrow(input []byte) []byte {
 	n := s.Units(input)
 	s.swarm.renew(s.rng, nil)
-	at := n - s.rng.Intn(least(n, BurstMax)+1)
+	at := n - s.rng.Intn(min(n, BurstMax)+1)
 	return s.Grow(input[:s.at(at)], 1+s.rng.Intn(BurstMax))
 }
 
@@ -274,13 +278,7 @@ func (s *scheduler) token(input []byte) []byte {
 
 // rotate moves the first n bytes to the end.
 func rotate(p []byte, n int) {
-	reverse(p[:n])
-	reverse(p[n:])
-	reverse(p)
-}
-
-func reverse(p []byte) {
-	for i, j := 0, len(p)-1; i < j; i, j = i+1, j-1 {
-		p[i], p[j] = p[j], p[i]
-	}
+	slices.Reverse(p[:n])
+	slices.Reverse(p[n:])
+	slices.Reverse(p)
 }

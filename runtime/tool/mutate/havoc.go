@@ -46,9 +46,9 @@ func (h *havoc) begin(mutators []mutator) {
 // is something to change.
 func (h *havoc) stack(input []byte, parent, other *Parent, ready func([]byte) []byte) []byte {
 	h.parent, h.other, h.used = parent, other, 0
-	for n := 1 << uint(h.rng.Intn(bits.Len(maxChanges))); n > 0; n-- {
+	for n := 1 << h.rng.Intn(bits.Len(maxChanges)); n > 0; n-- {
 		i := h.draw()
-		h.used |= 1 << uint(i)
+		h.used |= 1 << i
 		input = h.mutators[i].change(ready(input))
 	}
 	return input

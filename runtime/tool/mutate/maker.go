@@ -67,17 +67,3 @@ func open(buf []byte, at, n int) []byte {
 	copy(buf[at+n:], buf[at:end])
 	return buf
 }
-
-// remove closes the n bytes at position at.
-func remove(buf []byte, at, n int) []byte {
-	copy(buf[at:], buf[at+n:])
-	return buf[:len(buf)-n]
-}
-
-// least is the smaller one.
-func least(a, b int) int {
-	if a < b {
-		return a
-	}
-	return b
-}

@@ -68,7 +68,7 @@ func spell(buf []byte, v uint64, form int) []byte {
 	if form == forms-1 {
 		return strconv.AppendInt(buf, int64(v), 10)
 	}
-	width := 1 << uint(form/2)
+	width := 1 << (form / 2)
 	if !fits(v, width) {
 		return buf
 	}

@@ -12,7 +12,7 @@ func (s *scheduler) Probe(input, undone, moves []byte) []byte {
 	s.swarm.renew(s.rng, nil)
 	input = s.redo(s.whole(input), undone)
 	at := len(input)
-	input = s.Grow(input, leastProbe<<uint(s.rng.Intn(3)))
+	input = s.Grow(input, leastProbe<<s.rng.Intn(3))
 	if len(moves) == 0 || s.rng.Intn(2) == 0 {
 		return input
 	}
@@ -26,7 +26,7 @@ func (s *scheduler) Probe(input, undone, moves []byte) []byte {
 
 // redo appends most of some events, in their order, with random ones between them.
 func (s *scheduler) redo(input, events []byte) []byte {
-	every := 2 << uint(s.rng.Intn(3))
+	every := 2 << s.rng.Intn(3)
 	for ; len(events) >= s.record; events = events[s.record:] {
 		if s.rng.Intn(every) == 0 {
 			input = s.Grow(input, 1+s.rng.Intn(3))

@@ -26,7 +26,7 @@ func TestProbe(t *testing.T) {
 			t.Fatalf("%q has lost its start", input)
 		}
 		redone += bytes.Count(input, []byte("u"))
-		moved += least(1, bytes.Count(input, []byte("m")))
+		moved += min(1, bytes.Count(input, []byte("m")))
 	}
 	if all := probes * len(undone); redone < all*3/4 || redone == all {
 		t.Errorf("%d of %d events are done again, want most", redone, all)

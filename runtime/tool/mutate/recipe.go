@@ -2,6 +2,8 @@
 
 package mutate
 
+import "slices"
+
 // A Recipe is the distribution of a random schedule: its header, which holds the
 // harness's configuration, and the frequency of each kind of event. Schedules from the
 // same recipe tend to reach the same states.
@@ -15,9 +17,9 @@ const varied = 6
 
 // Recipe is that of an input, which is the one that was made last, or was read.
 func (s *scheduler) Recipe(input []byte, read bool) Recipe {
-	r := Recipe{header: append([]byte(nil), input[:least(len(input), s.header)]...)}
+	r := Recipe{header: slices.Clone(input[:min(len(input), s.header)])}
 	if !read {
-		r.mixture = append([]byte(nil), s.swarm.mixture...)
+		r.mixture = slices.Clone(s.swarm.mixture)
 	}
 	return r
 }

@@ -5,6 +5,8 @@ package mutate
 import (
 	"encoding/binary"
 	"math/bits"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // An RNG is SplitMix64. Every decision of a search is drawn from one of them.
@@ -22,10 +24,7 @@ func NewRNG(seed uint64, worker, restarts int) *RNG {
 
 func (r *RNG) Next() uint64 {
 	r.state += 0x9E3779B97F4A7C15
-	x := r.state
-	x = (x ^ x>>30) * 0xBF58476D1CE4E5B9
-	x = (x ^ x>>27) * 0x94D049BB133111EB
-	return x ^ x>>31
+	return hashing.Mix(r.state)
 }
 
 // Intn draws from 0 to n-1; n must be positive.

@@ -28,11 +28,9 @@ type scheduler struct {
 
 func newScheduler(r *RNG, l ijon.Layout, maxLen int, v Vocabulary) *scheduler {
 	s := &scheduler{havoc: havoc{rng: r}, layout: l, header: l.Header, record: l.Record, swarm: newSwarm(l.Kinds)}
-	if s.max = (maxLen - l.Header) / l.Record; s.max < 1 {
-		s.max = 1
-	}
-	if l.Most > 0 && s.max > l.Most {
-		s.max = l.Most
+	s.max = max((maxLen-l.Header)/l.Record, 1)
+	if l.Most > 0 {
+		s.max = min(s.max, l.Most)
 	}
 	s.swarm.renew(r, nil)
 	s.words = v.upTo(s.record - 1)
@@ -41,8 +39,8 @@ func newScheduler(r *RNG, l ijon.Layout, maxLen int, v Vocabulary) *scheduler {
 }
 
 func (s *scheduler) Lengths() []int {
-	all := []int{least(firstLength, s.max)}
-	for n := 2 * firstLength; n <= least(lastLength, s.max); n *= 2 {
+	all := []int{min(firstLength, s.max)}
+	for n := 2 * firstLength; n <= min(lastLength, s.max); n *= 2 {
 		all = append(all, n)
 	}
 	return all
@@ -62,7 +60,7 @@ func (s *scheduler) Limit() int { return s.max - BurstMax }
 
 func (s *scheduler) Grow(input []byte, n int) []byte {
 	at := len(input)
-	input = input[:at+least(n, s.room(input))*s.record]
+	input = input[:at+min(n, s.room(input))*s.record]
 	s.rng.Fill(input[at:])
 	for ; at < len(input); at += s.record {
 		input[at] = s.swarm.kind(s.rng)
@@ -79,15 +77,10 @@ func (s *scheduler) whole(input []byte) []byte {
 	return s.Prefix(input, s.max)
 }
 
-func (s *scheduler) Units(input []byte) int {
-	if len(input) < s.header {
-		return 0
-	}
-	return (len(input) - s.header) / s.record
-}
+func (s *scheduler) Units(input []byte) int { return max(len(input)-s.header, 0) / s.record }
 
 func (s *scheduler) Prefix(input []byte, n int) []byte {
-	return input[:least(len(input), s.header+n*s.record)]
+	return input[:min(len(input), s.header+n*s.record)]
 }
 
 // room is how many records may be added.

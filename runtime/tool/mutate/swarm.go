@@ -2,7 +2,11 @@
 
 package mutate
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 // swarmFactors multiply the weights of the kinds, drawn again for every run:
 // a run in which some kinds of event are missing and others abound goes where
@@ -17,9 +21,7 @@ type swarm struct {
 }
 
 func newSwarm(kinds []ijon.Kind) *swarm {
-	if len(kinds) > 256 {
-		kinds = kinds[:256] // the kind is one byte
-	}
+	kinds = kinds[:min(len(kinds), 256)] // the kind is one byte
 	return &swarm{kinds: kinds, mixture: make([]byte, len(kinds)), upTo: make([]int, len(kinds))}
 }
 
@@ -67,10 +69,5 @@ func (s *swarm) kind(r *RNG) byte {
 		return byte(r.Next())
 	}
 	n := r.Intn(s.upTo[len(s.upTo)-1])
-	for i, upTo := range s.upTo {
-		if n < upTo {
-			return byte(i)
-		}
-	}
-	return 0
+	return byte(slices.IndexFunc(s.upTo, func(upTo int) bool { return n < upTo }))
 }

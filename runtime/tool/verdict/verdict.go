@@ -18,7 +18,7 @@ const (
 	Pass   Class = iota // it has got through its checks, perhaps past a known failure
 	Fail                // it has a failure that no person has accepted
 	Known               // it has ended at an accepted failure, so its remaining checks were not made
-	Untold              // it was skipped, excused or cut off, or its checks had nothing to judge
+	Untold              // it was skipped, excused, explained by an outage or cut off, or its checks had nothing to judge
 )
 
 // Gaps counts the runs that have neither failed nor shown that the checks hold.

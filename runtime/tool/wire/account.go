@@ -3,7 +3,8 @@
 package wire
 
 import (
-	"sort"
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
@@ -105,37 +106,28 @@ type Statement struct {
 	Dear map[string]*Outcome `json:",omitempty"`
 }
 
+// findOrAdd returns the element of a list that matches. If there is none, it appends fresh.
+func findOrAdd[T any](list *[]T, fresh T, matches func(T) bool) *T {
+	i := slices.IndexFunc(*list, matches)
+	if i < 0 {
+		i, *list = len(*list), append(*list, fresh)
+	}
+	return &(*list)[i]
+}
+
 // PartOf returns the part with a name, which it adds to a list if need be. It is valid until the next call.
 func PartOf(list *[]Part, name string) *Part {
-	for i := range *list {
-		if p := &(*list)[i]; p.Name == name {
-			return p
-		}
-	}
-	*list = append(*list, Part{Name: name})
-	return &(*list)[len(*list)-1]
+	return findOrAdd(list, Part{Name: name}, func(p Part) bool { return p.Name == name })
 }
 
 // Method is like PartOf for the calls of a method.
 func (a *Account) Method(name string) *Operation {
-	for i := range a.Calls {
-		if o := &a.Calls[i]; o.Name == name {
-			return o
-		}
-	}
-	a.Calls = append(a.Calls, Operation{Name: name})
-	return &a.Calls[len(a.Calls)-1]
+	return findOrAdd(&a.Calls, Operation{Name: name}, func(o Operation) bool { return o.Name == name })
 }
 
 // Fault is like PartOf for a kind of fault.
 func (a *Account) Fault(name string) *FaultCount {
-	for i := range a.Faults {
-		if f := &a.Faults[i]; f.Name == name {
-			return f
-		}
-	}
-	a.Faults = append(a.Faults, FaultCount{Name: name})
-	return &a.Faults[len(a.Faults)-1]
+	return findOrAdd(&a.Faults, FaultCount{Name: name}, func(f FaultCount) bool { return f.Name == name })
 }
 
 // Add adds another account. The two share no list afterwards.
@@ -155,7 +147,7 @@ func (a *Account) Add(more *Account) {
 			a.Calls[i].Error = ""
 		}
 	}
-	sort.Strings(a.Machines)
+	slices.Sort(a.Machines)
 }
 
 // IsDear reports whether a run with some CPU time would be among the dearest.
@@ -179,8 +171,6 @@ func (a *Account) AddRun(run DearRun) {
 		run.Confirming = confirming
 	}
 	a.Dearest = append(others, run)
-	sort.SliceStable(a.Dearest, func(i, j int) bool { return a.Dearest[i].Total() > a.Dearest[j].Total() })
-	if len(a.Dearest) > MaxDearest {
-		a.Dearest = a.Dearest[:MaxDearest]
-	}
+	slices.SortStableFunc(a.Dearest, func(r, s DearRun) int { return cmp.Compare(s.Total(), r.Total()) })
+	a.Dearest = a.Dearest[:min(len(a.Dearest), MaxDearest)]
 }

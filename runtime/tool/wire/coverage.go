@@ -22,10 +22,7 @@ type Coverage struct {
 	size Size
 }
 
-const (
-	line   = 64      // bytes that two workers must not share
-	region = 1 << 25 // numbers; a bound that any slice of the mapping keeps
-)
+const line = 64 // bytes that two workers must not share
 
 func roundUp(n int) int { return (n + line - 1) / line * line }
 
@@ -76,7 +73,7 @@ func (c *Coverage) numbers(worker int) []uint64 {
 		return nil
 	}
 	at := c.size.claims() + worker*c.size.worker()
-	return (*[region]uint64)(unsafe.Pointer(&c.mem[at]))[:n:n]
+	return unsafe.Slice((*uint64)(unsafe.Pointer(&c.mem[at])), n)
 }
 
 // Claim makes the worker the one that hit a bin first, unless there is one.

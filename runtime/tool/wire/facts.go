@@ -2,9 +2,7 @@
 
 package wire
 
-import (
-	"strings"
-)
+import "slices"
 
 // ForbiddenCheck is the check that fails when a machine prints a line that the harness has forbidden.
 const ForbiddenCheck = "no machine prints a forbidden line"
@@ -56,5 +54,5 @@ type Facts struct {
 // StallsLike reports whether the same messages repeat in two failures, as far as their facts are known. Stalls of nodes
 // have few checks and few messages, and that tells most of them apart.
 func (f *Facts) StallsLike(other *Facts) bool {
-	return f == nil || other == nil || strings.Join(f.Repeating, "\n") == strings.Join(other.Repeating, "\n")
+	return f == nil || other == nil || slices.Equal(f.Repeating, other.Repeating)
 }

@@ -35,13 +35,7 @@ type EditKind struct {
 
 // Kind returns the counts of a kind, which it adds if need be.
 func (n *Near) Kind(name string) *EditKind {
-	for i := range n.Kinds {
-		if n.Kinds[i].Name == name {
-			return &n.Kinds[i]
-		}
-	}
-	n.Kinds = append(n.Kinds, EditKind{Name: name})
-	return &n.Kinds[len(n.Kinds)-1]
+	return findOrAdd(&n.Kinds, EditKind{Name: name}, func(k EditKind) bool { return k.Name == name })
 }
 
 // Plus returns the sum of the counts of two processes. Either may be nil.

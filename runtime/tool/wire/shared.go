@@ -3,7 +3,6 @@
 package wire
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
@@ -20,20 +19,23 @@ const MaxInput = 1 << 20
 // MaxCauses is how many causes of a run there is room for.
 const MaxCauses = 1 << 12
 
-const (
-	offExecs   = 0  // runs begun in this process, atomic
-	offRunning = 8  // 1 while a run is in progress, atomic
-	offLen     = 16 // length of the input
-	offCount   = 24 // of the causes
-	offBeats   = 32 // signs of progress within runs, atomic
-	offHeld    = 40 // 1 while the campaign wants no further run to begin, atomic
-	offInput   = 64
-	offCauses  = offInput + MaxInput
-	sharedSize = offCauses + 4*MaxCauses
-)
+// sharedMemory is the layout of the file.
+type sharedMemory struct {
+	execs, beats   atomic.Uint64 // runs begun in this process, and signs of progress within runs
+	running        atomic.Bool   // a run is in progress
+	held           atomic.Bool   // the campaign wants no further run to begin
+	length, causes int64         // of input and ids
+	input          [MaxInput]byte
+	ids            [MaxCauses]ijon.ID
+}
+
+const sharedSize = int64(unsafe.Sizeof(sharedMemory{}))
 
 // Shared is the run in progress, mapped by a target and its campaign.
-type Shared struct{ mem []byte }
+type Shared struct {
+	*sharedMemory
+	mem []byte
+}
 
 // CreateShared makes the file at path and maps it.
 func CreateShared(path string) (*Shared, error) {
@@ -68,21 +70,15 @@ func OpenShared(path string) (*Shared, error) {
 }
 
 func mapShared(f *os.File) (*Shared, error) {
-	mem, err := posix.Map(f, sharedSize)
+	mem, err := posix.Map(f, int(sharedSize))
 	if err != nil {
 		return nil, fmt.Errorf("mmap %s: %w", f.Name(), err)
 	}
-	return &Shared{mem}, nil
+	return &Shared{(*sharedMemory)(unsafe.Pointer(&mem[0])), mem}, nil
 }
 
 // Close unmaps the file.
 func (s *Shared) Close() error { return posix.Unmap(s.mem) }
-
-func (s *Shared) causes() *[MaxCauses]ijon.ID {
-	return (*[MaxCauses]ijon.ID)(unsafe.Pointer(&s.mem[offCauses]))
-}
-
-func (s *Shared) word(off int) *uint64 { return (*uint64)(unsafe.Pointer(&s.mem[off])) }
 
 // Start records the start of a run of input, and why its ancestors were kept. An input
 // longer than MaxInput is the caller's error and is truncated. A nil Shared records
@@ -91,19 +87,17 @@ func (s *Shared) Start(input []byte, causes []ijon.ID) {
 	if s == nil {
 		return
 	}
-	n := copy(s.mem[offInput:offCauses], input)
-	binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(n))
-	n = copy(s.causes()[:], causes)
-	binary.LittleEndian.PutUint64(s.mem[offCount:], uint64(n))
-	atomic.AddUint64(s.word(offExecs), 1)
-	atomic.StoreUint64(s.word(offRunning), 1)
+	s.length = int64(copy(s.input[:], input))
+	s.causes = int64(copy(s.ids[:], causes))
+	s.execs.Add(1)
+	s.running.Store(true)
 }
 
 // Beat records that the run in progress has got further, and its input if that is not nil.
 func (s *Shared) Beat(input []byte) {
 	if s != nil {
 		s.Update(input)
-		atomic.AddUint64(s.word(offBeats), 1)
+		s.beats.Add(1)
 	}
 }
 
@@ -117,55 +111,49 @@ func (s *Shared) Update(input []byte) {
 // UpdateFrom replaces the input of the run in progress from an offset on.
 func (s *Shared) UpdateFrom(offset int, tail []byte) {
 	if s != nil && offset <= MaxInput {
-		binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(offset+copy(s.mem[offInput+offset:offCauses], tail)))
+		s.length = int64(offset + copy(s.input[offset:], tail))
 	}
 }
 
 // Beats returns the number of calls of Beat.
-func (s *Shared) Beats() uint64 { return atomic.LoadUint64(s.word(offBeats)) }
+func (s *Shared) Beats() uint64 { return s.beats.Load() }
 
 // Finish records that the run is over.
 func (s *Shared) Finish() {
 	if s != nil {
-		atomic.StoreUint64(s.word(offRunning), 0)
+		s.running.Store(false)
 	}
 }
 
 // Hold asks the target to begin no further run of its search, or lets it go on.
-func (s *Shared) Hold(held bool) {
-	var word uint64
-	if held {
-		word = 1
-	}
-	atomic.StoreUint64(s.word(offHeld), word)
-}
+func (s *Shared) Hold(held bool) { s.held.Store(held) }
 
 // Held reports whether the target is to wait.
-func (s *Shared) Held() bool { return s != nil && atomic.LoadUint64(s.word(offHeld)) == 1 }
+func (s *Shared) Held() bool { return s != nil && s.held.Load() }
 
 // Execs returns the number of runs started. If it and Beats stop increasing while
 // Running reports true, the target hangs.
-func (s *Shared) Execs() uint64 { return atomic.LoadUint64(s.word(offExecs)) }
+func (s *Shared) Execs() uint64 { return s.execs.Load() }
 
 // Running reports whether a run is in progress.
-func (s *Shared) Running() bool { return atomic.LoadUint64(s.word(offRunning)) == 1 }
+func (s *Shared) Running() bool { return s.running.Load() }
 
 // Input copies the input of the run in progress, or of the last one. It is
 // meant for a process that has died or been stopped.
 func (s *Shared) Input() ([]byte, error) {
-	n := binary.LittleEndian.Uint64(s.mem[offLen:])
+	n := uint64(s.length)
 	if n > MaxInput {
 		return nil, errors.New("shared file: impossible length of the input")
 	}
-	return append([]byte(nil), s.mem[offInput:offInput+n]...), nil
+	return append([]byte(nil), s.input[:n]...), nil
 }
 
 // Causes returns the IDs for which that input's ancestors were kept, possibly with
 // duplicates: annotations, ijon.EdgesID, or items from ijon.FirstItem on.
 func (s *Shared) Causes() ([]ijon.ID, error) {
-	n := binary.LittleEndian.Uint64(s.mem[offCount:])
+	n := uint64(s.causes)
 	if n > MaxCauses {
 		return nil, errors.New("shared file: impossible number of causes")
 	}
-	return append([]ijon.ID(nil), s.causes()[:n]...), nil
+	return append([]ijon.ID(nil), s.ids[:n]...), nil
 }

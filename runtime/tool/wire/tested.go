@@ -3,7 +3,8 @@
 package wire
 
 import (
-	"sort"
+	"cmp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -86,13 +87,7 @@ func (c *Check) Reads(machine string) bool {
 
 // Check is like PartOf for a check.
 func (a *Account) Check(name string) *Check {
-	for i := range a.Checks {
-		if c := &a.Checks[i]; c.Name == name {
-			return c
-		}
-	}
-	a.Checks = append(a.Checks, Check{Name: name, Answered: map[string]uint64{}})
-	return &a.Checks[len(a.Checks)-1]
+	return findOrAdd(&a.Checks, Check{Name: name, Answered: map[string]uint64{}}, func(c Check) bool { return c.Name == name })
 }
 
 // MaxOutage is the longest outage that a harness can allow. Feedback counts the time of a run in
@@ -113,5 +108,5 @@ func (a *Account) AddTimer(t Timer) {
 		}
 	}
 	a.Timers = append(a.Timers, t)
-	sort.SliceStable(a.Timers, func(i, j int) bool { return a.Timers[i].Lasts < a.Timers[j].Lasts })
+	slices.SortStableFunc(a.Timers, func(t, u Timer) int { return cmp.Compare(t.Lasts, u.Lasts) })
 }

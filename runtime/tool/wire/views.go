@@ -4,7 +4,7 @@ package wire
 
 import (
 	"path/filepath"
-	"sort"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
@@ -35,13 +35,9 @@ func (v *Views) sort() {
 	if v == nil {
 		return
 	}
-	sort.Strings(v.Methods)
-	sort.Strings(v.Fields)
-	place := map[string]int{}
-	for i, name := range view.Words {
-		place[name] = i
-	}
-	sort.Slice(v.Changes, func(i, j int) bool { return place[v.Changes[i].Name] < place[v.Changes[j].Name] })
+	slices.Sort(v.Methods)
+	slices.Sort(v.Fields)
+	slices.SortFunc(v.Changes, func(a, b Change) int { return slices.Index(view.Words, a.Name) - slices.Index(view.Words, b.Name) })
 }
 
 // MasksFile returns the path of the masks of a fuzz test, relative to its package.

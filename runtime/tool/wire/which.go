@@ -71,9 +71,7 @@ func (o *Outcome) own() *Outcome {
 	text := o.Text
 	switch {
 	case strings.HasPrefix(strings.TrimPrefix(text, violatedPrefix+o.Key+"\n"), "panic: "):
-		if end := strings.Index(text, "\n\n"); end >= 0 {
-			text = text[:end]
-		}
+		text, _, _ = strings.Cut(text, "\n\n")
 	case strings.HasPrefix(o.Key, "failed ") && strings.HasSuffix(o.Key, ")") && !strings.Contains(text, "[rapid]"): // by Fatal
 		if lines := logLine.FindAllStringIndex(text, -1); len(lines) > 0 {
 			text = text[lines[len(lines)-1][0]:]

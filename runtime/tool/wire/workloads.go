@@ -29,12 +29,7 @@ type Note struct {
 // mostNotes bounds those of a sum.
 const mostNotes = 32
 
-func fewNotes(all []Note) []Note {
-	if len(all) > mostNotes {
-		return all[:mostNotes]
-	}
-	return all
-}
+func fewNotes(all []Note) []Note { return all[:min(len(all), mostNotes)] }
 
 // An OpKind counts the operations of one kind by their results.
 type OpKind struct {
@@ -82,13 +77,7 @@ func (w *Workloads) Summary(workload string) string {
 
 // Kind returns the counts of a kind, which it adds if need be. They are valid until the next call.
 func (w *Workloads) Kind(workload, name string) *OpKind {
-	for i := range w.Kinds {
-		if k := &w.Kinds[i]; k.Name == name && k.Workload == workload {
-			return k
-		}
-	}
-	w.Kinds = append(w.Kinds, OpKind{Workload: workload, Name: name})
-	return &w.Kinds[len(w.Kinds)-1]
+	return findOrAdd(&w.Kinds, OpKind{Workload: workload, Name: name}, func(k OpKind) bool { return k.Name == name && k.Workload == workload })
 }
 
 // Plus returns the sum, and changes neither. Nil stands for a cluster without workloads.

@@ -39,9 +39,7 @@ func newAccountant() accountant {
 // used returns the CPU time since its last call.
 func (a *accountant) used() time.Duration {
 	before := a.cpu
-	if now := unreaped() + posix.CPU(); now > before {
-		a.cpu = now
-	}
+	a.cpu = max(before, unreaped()+posix.CPU())
 	return a.cpu - before
 }
 

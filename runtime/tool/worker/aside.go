@@ -3,6 +3,7 @@
 package worker
 
 import (
+	"slices"
 	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -104,14 +105,9 @@ func (w *Worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.A
 
 // firstMatch reports whether a failure is the first that some known pattern matches.
 func (w *Worker) firstMatch(o *wire.Outcome) bool {
-	before := w.unseen
-	w.unseen = w.unseen[:0]
-	for _, class := range before {
-		if class(o) != wire.Known {
-			w.unseen = append(w.unseen, class)
-		}
-	}
-	return len(w.unseen) < len(before)
+	before := len(w.unseen)
+	w.unseen = slices.DeleteFunc(w.unseen, func(class func(*wire.Outcome) wire.Class) bool { return class(o) == wire.Known })
+	return len(w.unseen) < before
 }
 
 // sendExample sends a count at once, with the run in hand. That has failed as o says, after some known failures.

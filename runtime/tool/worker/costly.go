@@ -3,7 +3,7 @@
 package worker
 
 import (
-	"sort"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -45,13 +45,10 @@ func (u *usualWork) addFirst(work float64) {
 	if u.first = append(u.first, work); len(u.first) < usualRuns {
 		return
 	}
-	sort.Float64s(u.first)
+	slices.Sort(u.first)
 	most := costlyTimes * u.first[usualRuns/2]
 	for _, w := range u.first {
-		if w > most {
-			w = most
-		}
-		u.mean += w / usualRuns
+		u.mean += min(w, most) / usualRuns
 	}
 	u.runs, u.first = usualRuns, nil
 }

@@ -76,12 +76,7 @@ func changedBins(before, now []wire.CrossBin) (changed []wire.CrossBin) {
 }
 
 // gain returns by how much a count has grown.
-func gain(before, now uint64) uint64 {
-	if now < before {
-		return 0
-	}
-	return now - before
-}
+func gain(before, now uint64) uint64 { return now - min(before, now) }
 
 // sendCrosses tells the campaign what has changed in the crosses of the executor's search, if there is one.
 func (w *Worker) sendCrosses(now time.Time) {

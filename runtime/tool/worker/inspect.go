@@ -45,7 +45,7 @@ func inspect(t *testing.T) *inspector {
 // invalid when the path does not lead to a field of that kind.
 func field(v reflect.Value, kind reflect.Kind, path ...string) reflect.Value {
 	for _, name := range path {
-		for v.Kind() == reflect.Ptr || v.Kind() == reflect.Interface {
+		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
 			v = v.Elem()
 		}
 		if v.Kind() != reflect.Struct {

@@ -3,6 +3,8 @@
 package worker
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -30,7 +32,7 @@ func nodesOf(l ijon.Layout) *wire.Nodes {
 	header := make([]byte, l.Header)
 	table := nodesBy(l, header, 0)
 	for at := 1; at < l.Header; at++ {
-		if t := nodesBy(l, header, at); vary(t.Of) {
+		if t := nodesBy(l, header, at); slices.Min(t.Of) != slices.Max(t.Of) {
 			table = t
 		}
 	}
@@ -54,13 +56,4 @@ func nodesBy(l ijon.Layout, header []byte, at int) *wire.Nodes {
 	}
 	header[at] = 0
 	return t
-}
-
-func vary(list []int) bool {
-	for _, n := range list {
-		if n != list[0] {
-			return true
-		}
-	}
-	return false
 }

@@ -27,11 +27,8 @@ func limitMemory(limit int64) error {
 	if err != nil {
 		return err
 	}
-	most := limit
-	if unused := data - resident; unused > 0 {
-		most += unused
-	}
-	err = posix.SetLimit(posix.Data, uint64(most))
+	unused := max(data-resident, 0)
+	err = posix.SetLimit(posix.Data, uint64(limit+unused))
 	if err == syscall.EPERM {
 		return &crash.Error{Lack: crash.Memory, Detail: "ulimit -d is lower than -memlimit", Err: err}
 	}

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -50,7 +51,7 @@ type runner struct {
 	res    wire.Outcome
 	known  passing
 
-	mostEvents uint32 // that the input can have; atomic, because any goroutine may end an event
+	mostEvents atomic.Uint32 // that the input can have; any goroutine may end an event
 
 	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
 
@@ -128,9 +129,7 @@ func (r *runner) begin(input []byte) {
 	r.input, r.open = input, true
 	r.exit, r.outcome = exit{}, run.Outcome{}
 	r.scratch = append(r.scratch[:0], input...)
-	for i := range r.counters {
-		r.counters[i] = 0
-	}
+	clear(r.counters)
 	if r.mutants != nil {
 		r.mutants.Reset()
 		r.outcome.Mutants = r.mutants.Uses()
@@ -139,7 +138,7 @@ func (r *runner) begin(input []byte) {
 	if r.nodes != nil { // one line of a scenario can be many events
 		mostEvents = wire.MaxInput
 	}
-	atomic.StoreUint32(&r.mostEvents, uint32(mostEvents))
+	r.mostEvents.Store(uint32(mostEvents))
 	seed := seedOf(input)
 	ijon.Begin(seed)
 	if r.executor == nil { // a cluster has the simulator
@@ -151,7 +150,7 @@ func (r *runner) begin(input []byte) {
 // stepped starts the timeout again after an event, so that a long input is no hang. An event takes at
 // least a byte of the input, so a harness that makes more steps may be in an endless loop.
 func (r *runner) stepped(events uint32) {
-	if events <= atomic.LoadUint32(&r.mostEvents) {
+	if events <= r.mostEvents.Load() {
 		r.shared.Beat(nil)
 	}
 }
@@ -160,7 +159,7 @@ func (r *runner) stepped(events uint32) {
 // Skip) goes on when invoke is done; a panic ends here.
 func (r *runner) invoke(t *testing.T) {
 	defer r.leave()
-	switch input := r.scratch[:len(r.scratch):len(r.scratch)]; {
+	switch input := slices.Clip(r.scratch); {
 	case r.executor != nil:
 		r.execute(input)
 	case r.nodes != nil && r.request.Drawn:

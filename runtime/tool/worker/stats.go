@@ -7,7 +7,6 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
-	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -95,15 +94,10 @@ func (w *Worker) fetch(now time.Time) {
 	}
 	st.asked = now
 	w.AbortOn(w.Store.list())
-	st.patience *= 2
-	if len(w.Store.unread) > 0 || st.patience < importEvery {
-		st.patience = importEvery
-	} else if st.patience > 10*importEvery {
-		st.patience = 10 * importEvery
+	if len(w.Store.unread) > 0 {
+		st.patience = 0
 	}
-	if least := fetchShare * time.Since(now); st.patience < least {
-		st.patience = least
-	}
+	st.patience = max(importEvery, min(2*st.patience, 10*importEvery), fetchShare*time.Since(now))
 }
 
 // finish sends the last report.
@@ -131,13 +125,6 @@ func (w *Worker) sendStats(report *wire.Stats) {
 	w.link.send(&wire.Message{Statement: w.account.statement()})
 }
 
-// unstable is what the harness has seen to differ in second runs of its own.
-var unstable []string
-
-// Unstable lets a harness that repeats runs itself name something that differed
-// between them. Reports list it. Call it during a run.
-func Unstable(what string) { counts.Add(&unstable, &[]string{what}) }
-
 func (w *Worker) report() *wire.Stats {
 	report := w.Counts
 	report.Muted, report.Skipped, report.Forgotten = w.Notes.MutedNames(), w.Notes.Skipped(), ijon.Run{}.Forgotten(nil)
@@ -145,7 +132,6 @@ func (w *Worker) report() *wire.Stats {
 	if (ijon.Run{}).CtxAmbiguous() {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
 	}
-	report.Unstable = append(report.Unstable, unstable...)
 	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic
 		report.Hazards = background.Causes(len(report.Unstable) > 0)
 	}

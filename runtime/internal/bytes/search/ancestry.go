@@ -74,7 +74,7 @@ func (n *notes) kept() {
 
 // joined is line and what more adds to it; line itself if that is nothing.
 func joined(line, more []ijon.ID) []ijon.ID {
-	line = line[:len(line):len(line)]
+	line = slices.Clip(line)
 	for _, id := range more {
 		if !slices.Contains(line, id) {
 			line = append(line, id)

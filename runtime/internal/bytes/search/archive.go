@@ -58,8 +58,8 @@ type cell struct {
 	unverified bool // no second run has shown yet that the prefix leads here
 	resumed    bool // and the first one went on from a state
 
-	ways []way // of an aimed search: some of the runs that came here
-	came int   // how many there were
+	examples []example // in a search with a goal: some of the runs that came here
+	offered  int       // how many there were
 }
 
 // pickPrice is what a pick weighs against a visit, tournamentSize how many

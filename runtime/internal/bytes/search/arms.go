@@ -25,14 +25,14 @@ const (
 	holePercent   = 50 // bursts of a hundred that go towards a hole
 )
 
-// floors are the shares of the cost that arms always get.
-type floors struct{ random, archive, edges, other float64 }
+// leastShares are the shares of the cost that arms always get.
+type leastShares struct{ random, archive, edges, other float64 }
 
 // Where crosses are declared they are what the search is for, and the archive finds
 // their bins.
 var (
-	undeclared = floors{random: 1.0 / 3, archive: 0.05, edges: 0.05, other: 0.05}
-	forBins    = floors{random: 0.25, archive: 0.55, edges: 0.03, other: 0.03}
+	sharesWithoutBins = leastShares{random: 1.0 / 3, archive: 0.05, edges: 0.05, other: 0.05}
+	sharesWithBins    = leastShares{random: 0.25, archive: 0.55, edges: 0.03, other: 0.03}
 )
 
 // arms is the portfolio of the arms, and the one whose run is in hand.
@@ -55,7 +55,7 @@ type burst struct {
 	moves  []byte // events that may lead from the cell to a hole
 }
 
-func newArms(guides channels, f floors) *arms {
+func newArms(guides channels, f leastShares) *arms {
 	a := &arms{length: -1}
 	on := [numArms]bool{armRandom: true}
 	for i, k := range channelKinds {
@@ -118,7 +118,7 @@ func (s *search) explore(c *candidate) {
 func (s *search) ready() (mask uint) {
 	for i := range s.arms.parts {
 		if which := s.arms.which[i]; which == armRandom || !s.opening.on && s.has(which) {
-			mask |= 1 << uint(i)
+			mask |= 1 << i
 		}
 	}
 	return mask
@@ -137,7 +137,7 @@ func (s *search) has(which arm) bool {
 // random is a fresh input of the length that is next.
 func (s *search) random(c *candidate) {
 	s.arms.length = s.lengths.pick(s.affordable())
-	if r := s.recipe(); r != nil {
+	if r := s.drawRecipe(); r != nil {
 		c.Input = s.maker.Like(c.Input, *r, s.sizes[s.arms.length])
 	} else {
 		c.Input = s.maker.Fresh(c.Input, s.sizes[s.arms.length])
@@ -152,7 +152,7 @@ func (s *search) random(c *candidate) {
 func (s *search) affordable() (mask uint) {
 	for i, n := range s.sizes {
 		if i == 0 || !s.guides.any() || s.notes.aimed || s.opening.on || shareOfLength*float64(n) <= s.total {
-			mask |= 1 << uint(i)
+			mask |= 1 << i
 		}
 	}
 	return mask
@@ -174,7 +174,7 @@ func (s *search) burst(c *candidate) {
 	case cell.unverified:
 		b.start, b.left, c.back = cell.input, suffixes, cell
 	default:
-		b.start, b.left = cell.way(s.rng).start, suffixes
+		b.start, b.left = cell.drawExample(s.rng).prefix, suffixes
 	}
 	s.suffix(c)
 }

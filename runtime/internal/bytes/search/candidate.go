@@ -3,6 +3,8 @@
 package search
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -48,9 +50,7 @@ func (c *candidate) finds() (f finds) {
 // which there is a much shorter way; 0 if there is none.
 func (c *candidate) until() (units int) {
 	for _, t := range c.news[channelArchive].touches {
-		if events := int(t.Event) + 1; events > units {
-			units = events
-		}
+		units = max(units, int(t.Event)+1)
 	}
 	return units
 }
@@ -76,33 +76,17 @@ func (c *candidate) newAt() (list []int) {
 		case channelEdges: // nobody knows when
 		case channelArchive:
 			if until := c.until(); until > 0 {
-				list = addUnit(list, until)
+				list = append(list, until)
 			}
 		default:
 			for _, t := range c.news[i].touches {
-				list = addUnit(list, int(t.Event)+1)
+				list = append(list, int(t.Event)+1)
 			}
 		}
 	}
-	return list
-}
-
-// addUnit keeps list rising, without doubles, and short.
-func addUnit(list []int, unit int) []int {
-	i := len(list)
-	for i > 0 && list[i-1] > unit {
-		i--
-	}
-	if i > 0 && list[i-1] == unit {
-		return list
-	}
-	list = append(list, 0)
-	copy(list[i+1:], list[i:])
-	list[i] = unit
-	if len(list) > maxNewAt {
-		list = list[1:]
-	}
-	return list
+	slices.Sort(list)
+	list = slices.Compact(list)
+	return slices.Clone(list[max(len(list)-maxNewAt, 0):])
 }
 
 // entry is what to keep of the candidate: that input, which is all of it or its

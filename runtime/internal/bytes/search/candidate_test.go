@@ -4,6 +4,7 @@ package search
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -35,11 +36,11 @@ func TestAnEntryKnowsWhereSomethingNewCame(t *testing.T) {
 }
 
 func TestUnitsAreRisingAndFew(t *testing.T) {
-	var list []int
-	for _, unit := range []int{5, 3, 5, 9, 1, 3, 20, 12, 15, 7, 30} {
-		list = addUnit(list, unit)
+	var c candidate
+	for _, event := range []uint32{8, 2, 2, 11, 0, 4, 6, 1, 9, 3, 5, 4} {
+		c.news[channelSet].add(ijon.Touch{Event: event})
 	}
-	if want := []int{3, 5, 7, 9, 12, 15, 20, 30}; !reflect.DeepEqual(list, want) {
-		t.Errorf("%v, want %v", list, want)
+	if got, want := c.newAt(), []int{3, 4, 5, 6, 7, 9, 10, 12}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }

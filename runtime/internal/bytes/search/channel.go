@@ -115,13 +115,7 @@ func (n *news) add(t ijon.Touch) {
 
 // drop takes an element out that is not to be learned.
 func (n *news) drop(element uint64) {
-	kept := n.touches[:0]
-	for _, t := range n.touches {
-		if t.Element != element {
-			kept = append(kept, t)
-		}
-	}
-	n.touches = kept
+	n.touches = slices.DeleteFunc(n.touches, func(t ijon.Touch) bool { return t.Element == element })
 }
 
 func (n *news) clear() { n.touches, n.finds = n.touches[:0], 0 }

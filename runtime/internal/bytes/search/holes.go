@@ -20,9 +20,9 @@ type item struct {
 	weight  int
 	atLeast uint64
 
-	places [][]uint16 // of a cross: the coordinates of each bin; of transitions: the steps
-	holes  []int32    // bins that are goals and not covered
-	cells  []int32    // bins to which the archive knows the way
+	places [][]int // of a cross: the coordinates of each bin; of transitions: the steps
+	holes  []int32 // bins that are goals and not covered
+	cells  []int32 // bins to which the archive knows the way
 
 	moves map[coordinate]*moves // of a cross
 	last  firstHit              // from which the next move may begin
@@ -30,19 +30,14 @@ type item struct {
 
 func newItem(n int, declared *ijon.Item) item {
 	i := item{
-		id: ijon.FirstItem + ijon.ID(n), kind: declared.Kind, first: declared.First, weight: 1, atLeast: 1,
-	}
-	if declared.Weight > 1 {
-		i.weight = declared.Weight
-	}
-	if declared.AtLeast > 1 {
-		i.atLeast = uint64(declared.AtLeast)
+		id: ijon.FirstItem + ijon.ID(n), kind: declared.Kind, first: declared.First,
+		weight: max(declared.Weight, 1), atLeast: uint64(max(declared.AtLeast, 1)),
 	}
 	switch i.kind {
 	case "cross":
 		i.moves = make(map[coordinate]*moves)
 		for _, b := range declared.Bins {
-			i.places = append(i.places, narrow(b.At))
+			i.places = append(i.places, b.At)
 		}
 	case "trans":
 		i.places = steps(declared.Bins)
@@ -50,19 +45,11 @@ func newItem(n int, declared *ijon.Item) item {
 	return i
 }
 
-func narrow(at []int) []uint16 {
-	out := make([]uint16, len(at))
-	for k, n := range at {
-		out[k] = uint16(n)
-	}
-	return out
-}
-
 // steps numbers the states of transitions by their names, because longer paths have
 // nothing else: with "A=>B" and "B=>C" the steps are 0 1 and 1 2.
-func steps(bins []ijon.Bin) [][]uint16 {
-	number := make(map[string]uint16)
-	out := make([][]uint16, len(bins))
+func steps(bins []ijon.Bin) [][]int {
+	number := make(map[string]int)
+	out := make([][]int, len(bins))
 	for k, b := range bins {
 		for name := range strings.SplitSeq(b.Name, "=>") {
 			name = strings.TrimSpace(name)
@@ -70,7 +57,7 @@ func steps(bins []ijon.Bin) [][]uint16 {
 				name = name[:at] // a repetition
 			}
 			if _, ok := number[name]; !ok {
-				number[name] = uint16(len(number))
+				number[name] = len(number)
 			}
 			out[k] = append(out[k], number[name])
 		}
@@ -100,7 +87,7 @@ func (i *item) distance(to, from int32) int {
 	return int(to - from)
 }
 
-func unlike(to, from []uint16) (n int) {
+func unlike(to, from []int) (n int) {
 	for k := range to {
 		if to[k] != from[k] {
 			n++
@@ -112,9 +99,9 @@ func unlike(to, from []uint16) (n int) {
 	return n
 }
 
-func remaining(to, from []uint16) int {
+func remaining(to, from []int) int {
 	for n := min(len(to), len(from)); n > 0; n-- {
-		if equal(to[:n], from[len(from)-n:]) {
+		if slices.Equal(to[:n], from[len(from)-n:]) {
 			return 2 * (len(to) - n)
 		}
 	}
@@ -122,15 +109,6 @@ func remaining(to, from []uint16) int {
 		return 2*len(to) - 1
 	}
 	return apart
-}
-
-func equal(a, b []uint16) bool {
-	for k := range a {
-		if a[k] != b[k] {
-			return false
-		}
-	}
-	return true
 }
 
 const (

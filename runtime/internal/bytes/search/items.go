@@ -30,11 +30,7 @@ type bin struct {
 }
 
 func newItems(n *notes) *items {
-	bins := 0
-	for _, i := range ijon.Items() {
-		bins += len(i.Bins)
-	}
-	l := &items{notes: n, bins: make([]bin, 0, bins)}
+	l := &items{notes: n}
 	l.load()
 	return l
 }

@@ -56,9 +56,7 @@ func (m *maxima) learn(t ijon.Touch, from *entry) {
 		m.slots = append(m.slots, slotBest{id: t.ID, by: t.Element})
 	}
 	b := &m.slots[i]
-	if t.Value > b.value {
-		b.value = t.Value
-	}
+	b.value = max(b.value, t.Value)
 	b.picks, b.retired = 0, t.Retired
 	if from != nil {
 		b.from, b.events = from, int(t.Event)+1

@@ -17,7 +17,7 @@ const (
 )
 
 // A coordinate is a value on an axis of a cross.
-type coordinate struct{ axis, value uint16 }
+type coordinate struct{ axis, value int }
 
 // moves are a sample of the events that have led to a coordinate.
 type moves struct {
@@ -72,7 +72,7 @@ func (i *item) between(from, to int32, visit func(*moves)) {
 		if value == i.places[from][axis] {
 			continue
 		}
-		at := coordinate{uint16(axis), value}
+		at := coordinate{axis, value}
 		if i.moves[at] == nil {
 			i.moves[at] = new(moves)
 		}

@@ -37,7 +37,7 @@ const (
 )
 
 func newPortfolio(parts []part) *portfolio {
-	p := &portfolio{parts: parts, ready: 1<<uint(len(parts)) - 1, threshold: firstThreshold}
+	p := &portfolio{parts: parts, ready: 1<<len(parts) - 1, threshold: firstThreshold}
 	p.divide()
 	return p
 }
@@ -57,7 +57,7 @@ func (p *portfolio) pick(mask uint) int {
 	return best
 }
 
-func (p *portfolio) isReady(i int) bool { return p.ready&(1<<uint(i)) != 0 }
+func (p *portfolio) isReady(i int) bool { return p.ready&(1<<i) != 0 }
 
 // share is part i's share of what the ready ones get.
 func (p *portfolio) share(i int) float64 {

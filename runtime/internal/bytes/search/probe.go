@@ -34,12 +34,12 @@ func (s *search) beginProbes(c *candidate, at *cell) {
 		s.states.forget(at.input) // a state that came from another state proves nothing
 		return
 	}
-	w := at.way(s.rng)
-	b.start, b.base = w.start, w.base
+	w := at.drawExample(s.rng)
+	b.start, b.base = w.prefix, w.base
 	if s.rng.Intn(2) == 0 {
-		n := s.maker.Units(w.start)
-		b.start = s.maker.Prefix(w.start, n-min(n, leastBack<<uint(s.rng.Intn(4))))
-		b.undone = w.start[len(b.start):]
+		n := s.maker.Units(w.prefix)
+		b.start = s.maker.Prefix(w.prefix, n-min(n, leastBack<<s.rng.Intn(4)))
+		b.undone = w.prefix[len(b.start):]
 	}
 }
 

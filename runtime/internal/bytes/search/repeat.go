@@ -3,6 +3,8 @@
 package search
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -68,7 +70,7 @@ func (r *repeater) see(c *candidate, f *feedback.Run) {
 		slot.retired = slot.retired || t.Retired
 		if k := slot.beaten(t); k >= 0 {
 			if run == nil {
-				run = &recordRun{input: append([]byte(nil), c.Input...), made: c.repetition}
+				run = &recordRun{input: slices.Clone(c.Input), made: c.repetition}
 			}
 			slot.set(k, record{value: t.Value, run: run, events: int(t.Event) + 1})
 		}
@@ -81,7 +83,7 @@ func (s *records) beaten(t ijon.Touch) int {
 		if t.Value <= s.within[k].value {
 			break
 		}
-		if int(t.Event) <= shortestRecord<<uint(k) { // the quiet phase has the number after the last event
+		if int(t.Event) <= shortestRecord<<k { // the quiet phase has the number after the last event
 			return k
 		}
 	}
@@ -114,7 +116,7 @@ func (s *records) start(rng *mutate.RNG, longest int) int {
 	drawn := -1
 	for k, r := range s.within {
 		switch {
-		case r.run == nil || k > 0 && shortestRecord<<uint(k) >= longest:
+		case r.run == nil || k > 0 && shortestRecord<<k >= longest:
 		case r.run.made.period > 0 && r.run.made.at < r.events:
 			return k
 		case drawn < 0 || drawn == k-1 && rng.Intn(4) == 0:
@@ -128,7 +130,7 @@ func (s *records) start(rng *mutate.RNG, longest int) int {
 // events, as many values are only sampled when they stop growing: a queue as it is drained, or a
 // term as an election is won.
 func drawRepetition(rng *mutate.RNG, n int) repetition {
-	near := func(most int) int { return min(most, 1<<uint(rng.Intn(periods))) }
+	near := func(most int) int { return min(most, 1<<rng.Intn(periods)) }
 	at := n
 	if rng.Intn(2) == 0 {
 		at -= min(n-1, 1+rng.Intn(near(n)))
@@ -160,7 +162,7 @@ func (s *search) repeat(c *candidate) bool {
 	if how.period == 0 || how.at > n {
 		how = drawRepetition(s.rng, n)
 	}
-	copies := (min(shortestRecord<<uint(k+1), s.maker.Limit()) - n) / how.period
+	copies := (min(shortestRecord<<(k+1), s.maker.Limit()) - n) / how.period
 	if copies <= 0 {
 		return false
 	}

@@ -42,9 +42,9 @@ func New(w *worker.Worker) (worker.Driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	aimed, shares := config.Goal != "" && guides[channelArchive], undeclared
+	aimed, shares := config.Goal != "" && guides[channelArchive], sharesWithoutBins
 	if aimed {
-		guides, shares = guides.aim(config.Goal)
+		guides, shares = guides.forGoal(config.Goal)
 	}
 	s := &search{Worker: w, guides: guides, rng: mutate.NewRNG(config.Seed, config.Worker, config.Restarts), holes: holePercent}
 	s.maker = mutate.New(s.rng, layout, config.MaxLen, mutate.ProgramVocabulary())
@@ -60,8 +60,8 @@ func New(w *worker.Worker) (worker.Driver, error) {
 	s.seen.items.archived = guides[channelArchive]
 	s.states = newStates(layout, config.NoSnapshots)
 	if s.seen.items.declared { // with a goal: by it
-		if shares = forBins; aimed {
-			shares = forHoles
+		if shares = sharesWithBins; aimed {
+			shares = sharesForGoalWithBins
 		}
 	}
 	if s.seen.items.declared || aimed {
@@ -168,8 +168,8 @@ func (s *search) judge(c *candidate, cost float64) {
 		s.repeater.see(c, &s.Feedback)
 	}
 	if s.notes.aimed {
-		s.remember(c)
-		s.tune(c, cost, all)
+		s.keepAsExample(c)
+		s.chargeLength(c, cost, all)
 	}
 	if s.probing() {
 		s.learnMoves(c)

@@ -85,9 +85,8 @@ func (p *AFLMap) maxima() {
 		if s.Retired {
 			value = ^uint64(0) // the tool can retire the slot
 		}
-		if best := &p.best[slotIndex(s)%uint64(len(p.best))]; value > *best {
-			*best = value
-		}
+		best := &p.best[slotIndex(s)%uint64(len(p.best))]
+		*best = max(*best, value)
 	}
 }
 
@@ -106,9 +105,8 @@ func slotHash(s ijon.Touch) uint64 {
 
 // raise makes a byte of the area n, unless it is more.
 func (p *AFLMap) raise(at uint64, n byte) {
-	if b := &p.area[at%uint64(len(p.area))]; *b < n {
-		*b = n
-	}
+	b := &p.area[at%uint64(len(p.area))]
+	*b = max(*b, n)
 }
 
 func (p *AFLMap) level(s ijon.Touch) uint64 {

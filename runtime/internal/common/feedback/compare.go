@@ -23,7 +23,7 @@ func Differing(f, g *Run) (list []difference) {
 		for k, touches := range [2][]ijon.Touch{f.Maps[m], g.Maps[m]} {
 			for _, t := range touches {
 				t.Event, t.Retired = 0, false
-				there[t] |= 1 << uint(k)
+				there[t] |= 1 << k
 			}
 		}
 		for t, in := range there {

@@ -11,7 +11,7 @@ import (
 var classes = func() (class [256]byte) {
 	for c, least := range classLeast {
 		for n := int(least); n < 256; n++ {
-			class[n] = 1 << uint(c)
+			class[n] = 1 << c
 		}
 	}
 	return class

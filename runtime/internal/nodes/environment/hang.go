@@ -100,7 +100,7 @@ func (p *Process) sampleLoop() (iterations int) {
 		p.machine.breakDown("does not leave a loop in " + calls[0].Short())
 		return lap
 	}
-	if w.violation == nil { // the loop may have filled a link, which has excused the run
+	if w.violation == nil { // the loop may have filled a link, which has ended the run
 		w.over = false
 		w.failFatally(wire.NodeHangCheck, "in "+calls[0].Short(), "%s does not leave a loop %s\n(if it needs more than %v of CPU time, raise -timeout)",
 			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), w.LongestEvent.Round(time.Millisecond))

@@ -12,10 +12,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// This file hands events to a node that is doing something else. A node with goroutines gets them at once, as far as
-// the order of its links allows. A node without goroutines gets them from its backlog when it is free again.
+// This file hands messages and requests to a node that may be busy, for example with a sync that takes time.
+//
+// A node with goroutines gets each message at once, on another goroutine, unless the link keeps its order and the node
+// is still handling the previous message. A node without goroutines does one thing at a time, so what comes meanwhile
+// waits in its backlog.
 
-// takeArriving takes the first message of a link for its receiver.
+// takeArriving removes the first message from a link, and records its arrival.
 func (w *World) takeArriving(from, to int) any {
 	message := w.dequeue(&w.network.links, from, to)
 	w.traceMessage(wire.MessageArrived, "", from, to, message)
@@ -28,38 +31,41 @@ func (w *World) takeArriving(from, to int) any {
 	return message
 }
 
-// receive hands a message to the node's sockets, its calls or its Receive.
+// receive hands a message to the part of the node that it is for: a socket, a call, or the method Receive.
 func (p *Process) receive(from int, message any) {
 	if packet, ok := message.(*sockets.Packet); ok {
 		p.ensureHost().Receive(from, packet)
 		return
 	}
 	goroutines.Acquire(p.machine) // see orderDelivery
-	p.receiving[from]++
 	call, isCall := message.(*callMessage)
-	hasStarted := p.machine.node != nil
+	isResponse := isCall && call.isResponse
+	if p.isStopped && !isResponse { // a node that is stopping takes no new work, but may wait for its own calls
+		return
+	}
+	hasStarted := p.machine.node != nil // c.Start has returned
 	sender := p.machine.w.spec.Identity(from)
+	p.receiving[from]++
 	switch {
-	case p.isStopped && !(isCall && call.isResponse):
-	case isCall && (hasStarted || call.isResponse || p.handle != nil):
+	case isResponse, isCall && (hasStarted || p.handle != nil): // c.Start may already make and serve calls
 		p.receiveCall(sender, call)
 	case hasStarted:
 		p.machine.w.spec.Receive(p.machine.node, sender, message)
-	default:
+	default: // Process.do passes it on when c.Start returns
 		p.early = append(p.early, task{from: from, message: message})
 	}
 	p.receiving[from]--
 }
 
-// mightOvertake reports whether a message of a link that keeps its order has to wait, because the previous one may be
-// held up inside the node.
+// mightOvertake reports whether the next message from a sender has to wait. It does if the link keeps its order and
+// the previous message is still in Receive, where its goroutine may be held.
 func (m *machine) mightOvertake(from int) bool {
 	keepsOrder := from == m.id || !m.w.allows(course.Reorderings)
 	return len(m.holds) > 0 && keepsOrder && m.process.receiving[from] > 0
 }
 
-// deliverTogether lets each node with goroutines begin all its due batches in one event, and reports whether any message
-// has arrived. It leaves in the batches what could not arrive.
+// deliverTogether lets each node with goroutines receive from all its links in one event, so that the calls of Receive
+// can interleave. It reports whether any message has arrived. The others stay in their batches.
 func (w *World) deliverTogether(receivers course.Set) bool {
 	before := w.Tally.Messages
 	for id := range receivers.Each {
@@ -82,8 +88,8 @@ func (p *Process) gather() {
 	}
 }
 
-// receiveBatch receives one message after the other, without waiting for the node's other goroutines. If a call blocks
-// beyond the event, the rest of the batch is left to other goroutines.
+// receiveBatch receives the due messages of one link in order. If a call of Receive returns only in a later event, the
+// loop ends, because the batch is no longer its own.
 func (p *Process) receiveBatch(b *batch, event uint64) {
 	m := p.machine
 	w := m.w
@@ -129,11 +135,13 @@ func (m *machine) serveBacklog() {
 	w := m.w
 	b := m.backlog[0]
 	m.backlog = slices.Delete(m.backlog, 0, 1)
-	if b.messages == 0 {
+	if isRequest := b.messages == 0; isRequest {
 		m.serve(b.request)
 		return
 	}
-	if w.network.held[b.from].Has(m.id) || w.network.links.Waiting(b.from, m.id) == 0 {
+	isHeld := w.network.held[b.from].Has(m.id)
+	areGone := w.network.links.Waiting(b.from, m.id) == 0
+	if isHeld || areGone { // a fault has acted on the link meanwhile
 		return
 	}
 	if b.messages > 1 {

@@ -241,8 +241,8 @@ func (w *World) awaitFinalState() bool {
 }
 
 // giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
-// fails the run, or excuses it if the protocol is not to blame. After a known failure the wait goes on for the other
-// checks.
+// fails the run, or leaves it without a verdict if the protocol is not to blame. After a known failure the wait goes on
+// for the other checks.
 func (w *World) giveUpIfDue(poll int, s stall) bool {
 	if w.someAway() && (!w.hasQuorum() || w.lacksCallees()) {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
@@ -345,8 +345,8 @@ func (w *World) lacksCallees() bool {
 
 const noQuorum = "c.Quorum was false with all nodes present"
 
-// noteQuorum excuses a run of a search whose checks have held, but could not have failed. If only the stalls counted as
-// excused, a c.Quorum that is always false would let a search pass whose other runs happen to recover.
+// noteQuorum takes the verdict from a run of a search whose checks have held, but could not have failed. If only the
+// stalls had none, a c.Quorum that is always false would let a search pass whose other runs happen to recover.
 func (w *World) noteQuorum() {
 	if w.Searching && !w.over && !w.hasQuorum() {
 		w.Tally.Excused = noQuorum

@@ -61,7 +61,7 @@ func (w *World) noteDelivery(before int) {
 }
 
 // judgeOverflow goes on with a run that an overflow has ended, without faults and requests. It fails if the messages
-// keep multiplying, if they keep a link full, or if the nodes do not go quiet. Otherwise it stays excused.
+// keep multiplying, if they keep a link full, or if the nodes do not go quiet. Otherwise it has no verdict.
 func (w *World) judgeOverflow() {
 	if w.Tally.Excused != overflow || w.mistake != nil || w.halted {
 		return

@@ -304,7 +304,7 @@ func (w *World) failFatally(check, state, format string, args ...any) {
 	}
 }
 
-// excuse ends the run without a verdict on its recovery.
+// endWithoutVerdict ends the run without a verdict on its recovery.
 func (w *World) excuse(why string) {
 	if !w.over {
 		w.Tally.Excused = why

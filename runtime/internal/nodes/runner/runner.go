@@ -60,7 +60,7 @@ func Fuzz(f *testing.F, w *environment.World) {
 	if err := w.CanRun(); err != nil && !isPlainGoTest {
 		worker.Refuse(f, err)
 	}
-	// A searching world excuses nodes that never make progress. In mutation testing that would hide the planted bug.
+	// A searching world does not blame nodes without progress. In mutation testing that would hide the planted bug.
 	testsMutant := config.Mutant != 0
 	w.Searching = config.Mode == wire.Search && !testsMutant
 	f.Cleanup(background.Exclude())

@@ -15,15 +15,6 @@ func newAccount(shares []float64) account {
 	return a
 }
 
-// equal are n equal shares.
-func equal(n int) []float64 {
-	shares := make([]float64, n)
-	for i := range shares {
-		shares[i] = 1
-	}
-	return shares
-}
-
 // next is the first of those that have had least.
 func (a account) next() int {
 	best := 0

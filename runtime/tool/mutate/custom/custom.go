@@ -3,101 +3,99 @@
 package custom
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A Mutator makes inputs out of those of a queue that another fuzzer keeps.
+// A Mutator makes inputs from the entries of a queue that another fuzzer keeps.
 type Mutator struct {
 	layout wire.Layout
 	rng    *mutate.RNG
 	maker  mutate.Maker
-	max    int // longest input that the maker makes
+	maxLen int // of the inputs that maker makes, in bytes
 
-	ways    account
-	lengths account // of fresh inputs
-	sizes   []int   // that they stand for
+	methods account // the cost of each method so far
+	lengths account // the cost of the fresh inputs of each size
+	sizes   []int   // those sizes, in events
 
-	buf           []byte // the input in hand
+	buf           []byte // the latest input
+	method        method // that has made it
 	parent, other mutate.Parent
-	way           way // in which it was made
 }
 
-// A way is how an input was made.
-type way int
+// A method is a way to make an input.
+type method int
 
 const (
-	mutant way = iota
-	fresh
-	longer
+	mutant method = iota // change an entry of the queue
+	fresh                // ignore the entry, and draw a random input
+	longer               // append random events to the entry
 )
 
-// shares are what each way has of the cost. Random schedules are strong, and
-// their lengths have equal shares too: which is best is not known here. By the
-// number of inputs instead of their cost a find takes twice the events, because nearly
-// all of them go into the longest inputs.
-var shares = [...]float64{mutant: 0.4, fresh: 0.4, longer: 0.2}
+// shares are the parts of the cost that the methods get. Fresh inputs get much, because random schedules are hard to
+// beat. All their sizes get equal parts, because the mutator never learns which inputs have found something.
+//
+// These are shares of the cost, and not of the number of inputs. With equal numbers nearly all events would belong to
+// the longest inputs, and a find would take twice as many events.
+var shares = []float64{mutant: 0.4, fresh: 0.4, longer: 0.2}
 
-// Room is how many bytes a Mutator needs for the input in hand.
+// Room returns the size of the buffer that [New] needs.
 func Room(l *wire.Layout) int { return wire.MaxInput + l.Header + l.Record }
 
-// New is a mutator for a layout that draws from a seed. It keeps the input in
-// hand in buf, which has Room.
+// New returns a mutator for a layout. It writes each input to buf, which needs [Room] bytes.
 func New(l wire.Layout, seed uint64, buf []byte) *Mutator {
-	m := &Mutator{layout: l, rng: mutate.NewRNG(seed, 0, 0), ways: newAccount(shares[:]), buf: buf[:0]}
-	m.bound(wire.MaxInput)
+	m := &Mutator{layout: l, rng: mutate.NewRNG(seed, 0, 0), methods: newAccount(shares), buf: buf[:0]}
+	m.setMaxLen(wire.MaxInput)
 	return m
 }
 
-// bound makes a maker of inputs of at most max bytes.
-func (m *Mutator) bound(max int) {
-	if max > wire.MaxInput {
-		max = wire.MaxInput
-	}
-	if m.max == max {
+// setMaxLen replaces the maker if the limit has changed.
+func (m *Mutator) setMaxLen(maxLen int) {
+	maxLen = min(maxLen, wire.MaxInput)
+	if m.maxLen == maxLen {
 		return
 	}
-	m.max = max
-	m.maker = mutate.New(m.rng, m.layout.Declared(), max, mutate.Vocabulary{Words: m.layout.Words})
+	m.maxLen = maxLen
+	m.maker = mutate.New(m.rng, m.layout.Declared(), maxLen, mutate.Vocabulary{Words: m.layout.Words})
 	m.sizes = m.maker.Lengths()
-	m.lengths = newAccount(equal(len(m.sizes)))
+	m.lengths = newAccount(slices.Repeat([]float64{1}, len(m.sizes)))
 }
 
-// Fuzz makes an input of at most max bytes out of one of the queue, perhaps
-// with parts of another; other may be empty. The input is the mutator's, and
-// good until it makes the next.
-func (m *Mutator) Fuzz(in, other []byte, max int) []byte {
-	m.bound(max)
-	if len(in) > m.max {
-		in = in[:m.max]
-	}
+// Fuzz returns an input of at most maxLen bytes. It may use the entry in, and parts of the entry other, which may be
+// empty. The result is valid until the next call.
+func (m *Mutator) Fuzz(in, other []byte, maxLen int) []byte {
+	m.setMaxLen(maxLen)
+	in = in[:min(len(in), m.maxLen)]
 	m.buf = append(m.buf[:0], in...)
-	if m.way = mutant; m.layout.Record > 0 { // what AFL++ knows of mere bytes is as good
-		m.way = way(m.ways.next())
+	m.method = mutant
+	if hasEvents := m.layout.Record > 0; hasEvents { // AFL++ itself is as good at making plain bytes
+		m.method = method(m.methods.next())
 	}
-	switch m.way {
+	switch m.method {
+	case mutant:
+		m.parent.Data, m.other.Data = in, other
+		m.buf = m.maker.Mutate(m.buf, &m.parent, &m.other)
 	case fresh:
 		n := m.lengths.next()
 		m.buf = m.maker.Fresh(m.buf, m.sizes[n])
 		m.lengths.charge(n, m.cost())
 	case longer:
 		m.buf = m.maker.Extend(m.buf)
-	default:
-		m.parent.Data, m.other.Data = in, other
-		m.buf = m.maker.Mutate(m.buf, &m.parent, &m.other)
 	}
-	m.ways.charge(int(m.way), m.cost())
+	m.methods.charge(int(m.method), m.cost())
 	return m.buf
 }
 
-// cost is what it costs to run the input in hand.
+// cost returns the cost of a run of the latest input.
 func (m *Mutator) cost() float64 { return m.maker.Cost(m.maker.Units(m.buf)) }
 
-// AppendName appends what was done to make the input in hand, in the way that
-// AFL++ names its own operations in the names of files.
+// AppendName appends how the latest input was made, as in "op:fresh" or "op:swap+splice". AFL++ puts that in the
+// name of the input's file.
 func (m *Mutator) AppendName(to []byte) []byte {
 	to = append(to, "op:"...)
-	switch m.way {
+	switch m.method {
 	case fresh:
 		return append(to, "fresh"...)
 	case longer:

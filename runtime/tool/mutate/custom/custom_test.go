@@ -125,17 +125,17 @@ func TestCostIsShared(t *testing.T) {
 	m := mutator(schedules, 1)
 	in := make([]byte, 8+4*300)
 	var all float64
-	ways, lengths := map[way]float64{}, map[int]float64{}
+	ways, lengths := map[method]float64{}, map[int]float64{}
 	for range 3000 {
 		events := (len(m.Fuzz(in, in, 1<<16)) - 8) / 4
 		cost := float64(100 + events)
 		all += cost
-		if ways[m.way] += cost; m.way == fresh {
+		if ways[m.method] += cost; m.method == fresh {
 			lengths[events] += cost
 		}
 	}
 	for w, share := range shares {
-		if got := ways[way(w)] / all; got < share-0.05 || got > share+0.05 {
+		if got := ways[method(w)] / all; got < share-0.05 || got > share+0.05 {
 			t.Errorf("way %d has %.2f of the cost, want %.2f", w, got, share)
 		}
 	}
