@@ -158,7 +158,7 @@ func (f family) search(t *testing.T, v variant, runs int, verbs ...course.Verb) 
 				t.Errorf("a new world gives %v, %v", again, err)
 			}
 			return violation
-		case w.Tally.Excused != "" || !w.Tally.Conclusive():
+		case w.Tally.NoVerdict != "" || !w.Tally.Conclusive():
 			t.Fatalf("run %d is inconclusive: %+v", run, w.Tally)
 		}
 	}

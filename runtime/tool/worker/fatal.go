@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Fatal fails a test with a message. It is for packages such as nodes: from Go 1.25 on it
+// Fatal fails a test with a message. It is for packages such as nodes: it
 // omits the file and line that t.Fatal would add, which would point into that package.
 func Fatal(t testing.TB, text string) {
 	fmt.Fprintln(t.Output(), text)

@@ -104,10 +104,10 @@ func (w *World) giveUp(stack string) {
 	w.refuseStarted() // it may wait for a real timer
 	switch p := w.running; {
 	case p == nil || p.ended || len(calls) == 0:
-		w.excuse("a deferred call has blocked after a crash")
+		w.endWithoutVerdict("a deferred call has blocked after a crash")
 	case p.IsFaulty():
 		p.coroutine = nil
-		w.excuse("a faulty node without goroutines had blocked")
+		w.endWithoutVerdict("a faulty node without goroutines had blocked")
 	default:
 		p.coroutine = nil
 		w.failFatally(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",

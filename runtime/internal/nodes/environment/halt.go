@@ -73,7 +73,7 @@ func (p *Process) FailTest(function, detail string) {
 // Skip ends the run without a verdict.
 func (p *Process) Skip() {
 	if p.mayAct() {
-		p.machine.w.excuse("a node had skipped its test")
+		p.machine.w.endWithoutVerdict("a node had skipped its test")
 		p.tryHalt()
 	}
 }

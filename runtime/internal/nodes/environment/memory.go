@@ -28,7 +28,7 @@ func (w *World) weigh() {
 		if w.network.links.InFlight() >= leastInStorm { // large messages use up the memory before they fill a link
 			w.failIfMultiplying()
 		}
-		w.excuse("its messages and records took more than 256 MB")
+		w.endWithoutVerdict("its messages and records took more than 256 MB")
 	}
 }
 

@@ -248,7 +248,7 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
 	}
 	if w.spec.Faulty != 0 && w.lacksCallees() {
-		w.excuse("only faulty nodes could take a request")
+		w.endWithoutVerdict("only faulty nodes could take a request")
 		return true
 	}
 	waited := w.waitedAt(poll)
@@ -271,10 +271,10 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	case w.over:
 		return true
 	case !w.hasQuorum() && s.check != checkStopped:
-		w.Tally.Excused = noQuorum
+		w.Tally.NoVerdict = noQuorum
 		return true
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
-		w.excuse("no run had decided or answered anything yet")
+		w.endWithoutVerdict("no run had decided or answered anything yet")
 	case w.someAway():
 		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), waited.Round(time.Millisecond), w.away, w.advice(s))
 	default:
@@ -349,7 +349,7 @@ const noQuorum = "c.Quorum was false with all nodes present"
 // stalls had none, a c.Quorum that is always false would let a search pass whose other runs happen to recover.
 func (w *World) noteQuorum() {
 	if w.Searching && !w.over && !w.hasQuorum() {
-		w.Tally.Excused = noQuorum
+		w.Tally.NoVerdict = noQuorum
 	}
 }
 

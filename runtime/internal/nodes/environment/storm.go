@@ -45,7 +45,7 @@ func hasGrown(before, now int) bool { return now > before+before/8 }
 func (w *World) noteOverflow() {
 	s := &w.network.storm
 	s.isBeyond = s.limit == mostInStorm
-	w.excuse(overflow)
+	w.endWithoutVerdict(overflow)
 }
 
 // noteDelivery is called after each link has delivered its messages, of which there were so many before.
@@ -63,7 +63,7 @@ func (w *World) noteDelivery(before int) {
 // judgeOverflow goes on with a run that an overflow has ended, without faults and requests. It fails if the messages
 // keep multiplying, if they keep a link full, or if the nodes do not go quiet. Otherwise it has no verdict.
 func (w *World) judgeOverflow() {
-	if w.Tally.Excused != overflow || w.mistake != nil || w.halted {
+	if w.Tally.NoVerdict != overflow || w.mistake != nil || w.halted {
 		return
 	}
 	n := &w.network

@@ -20,7 +20,7 @@ type Tally struct {
 	Settled   bool       // replicas have converged on a state that is not empty, or a final check has held
 	Compared  bool       // c.Converge has compared states that are not empty
 	Away      bool       // nodes have stayed away, and the remaining nodes have recovered without them
-	Excused   string     // why the recovery was not checked, or ""
+	NoVerdict string     // why the recovery was not checked, or ""
 	Waived    string     // why the recovery demands only that calls return and nodes stop, or ""
 	Starting  course.Set // the nodes that were still in Start after the recovery
 	Streamed  int        // the bytes of streams that were compared
@@ -65,7 +65,7 @@ type Arrival struct {
 type OpTally struct{ Called, Answered, Rejected int }
 
 // Conclusive reports whether the checks of the run have had anything to judge.
-func (t *Tally) Conclusive() bool { return t.hasResults() || t.Settled && t.Excused == "" }
+func (t *Tally) Conclusive() bool { return t.hasResults() || t.Settled && t.NoVerdict == "" }
 
 // hasResults reports whether the nodes have decided, answered or streamed anything.
 func (t *Tally) hasResults() bool {
@@ -96,7 +96,7 @@ func (w *World) Unchecked(isExpected func(check string) bool) []string {
 		names = append(names, checkStream)
 	}
 	switch {
-	case w.Tally.Excused != "":
+	case w.Tally.NoVerdict != "":
 		return names
 	case w.Tally.Waived != "":
 		return slices.DeleteFunc(append(names, checkMild), func(check string) bool {
@@ -109,7 +109,7 @@ func (w *World) Unchecked(isExpected func(check string) bool) []string {
 // Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
 func (w *World) Unjudged() string {
 	switch {
-	case w.Tally.Excused == overflow:
+	case w.Tally.NoVerdict == overflow:
 		return "the run has ended early, because " + overflow + " (look for a storm of messages with ijongo replay, or limit the operations with nodes.AtMost)"
 	case w.Tally.Starting != 0:
 		return "c.Start has not returned on " + w.Tally.Starting.String() + " (ijongo replay shows a run without faults; with c.Returns this is a failure)"
@@ -118,8 +118,8 @@ func (w *World) Unjudged() string {
 	case !w.Tally.Conclusive():
 		return "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
 			"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"
-	case w.Tally.Excused != "":
-		return "the recovery was not checked, because " + w.Tally.Excused + " (ijongo replay shows a run without faults)"
+	case w.Tally.NoVerdict != "":
+		return "the recovery was not checked, because " + w.Tally.NoVerdict + " (ijongo replay shows a run without faults)"
 	case w.spec.Durable && len(w.log.decisions) == 0:
 		return "c.Durable had nothing to judge (let the nodes call env.Decide)"
 	}

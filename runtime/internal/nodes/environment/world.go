@@ -299,15 +299,15 @@ func (w *World) fail(check, state, format string, args ...any) {
 func (w *World) failFatally(check, state, format string, args ...any) {
 	if !w.over {
 		w.violation = &sim.Violation{Oracle: check, State: state, Detail: fmt.Sprintf(format, args...)}
-		w.Tally.Excused = ""
+		w.Tally.NoVerdict = ""
 		w.over = true
 	}
 }
 
 // endWithoutVerdict ends the run without a verdict on its recovery.
-func (w *World) excuse(why string) {
+func (w *World) endWithoutVerdict(why string) {
 	if !w.over {
-		w.Tally.Excused = why
+		w.Tally.NoVerdict = why
 		w.over = true
 	}
 }

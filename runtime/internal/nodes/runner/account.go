@@ -67,7 +67,7 @@ func (r *Runner) countRequests() {
 		sums[entry].Called += uint64(inRun.Called)
 		sums[entry].Answered += uint64(inRun.Answered)
 		sums[entry].Rejected += uint64(inRun.Rejected)
-		if inRun.Called > inRun.Answered+inRun.Rejected && r.world.Tally.Excused == "" {
+		if inRun.Called > inRun.Answered+inRun.Rejected && r.world.Tally.NoVerdict == "" {
 			sums[entry].Taken += uint64(r.world.Taken(i))
 		}
 	}

@@ -136,7 +136,7 @@ func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 // verdict. The report has the type in which clusters of servers say the same of their workloads.
 func (r *Runner) undecidedReport() *wire.Workloads {
 	why := r.world.Unjudged()
-	reason := cmp.Or(r.world.Tally.Excused, r.world.Tally.Waived)
+	reason := cmp.Or(r.world.Tally.NoVerdict, r.world.Tally.Waived)
 	if why == "" && reason == "" {
 		return nil
 	}
