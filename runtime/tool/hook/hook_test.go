@@ -2,13 +2,17 @@
 
 package hook
 
-import "testing"
+import (
+	"reflect"
+	"testing"
 
-func FuzzSeedsRunWithoutACampaign(f *testing.F) {
-	seeds := 0
-	f.Add("seed")
-	Fuzz(f)(func(*testing.T, string) { seeds++ })
-	if seeds != 1 {
-		f.Errorf("%d seeds have run, want 1", seeds)
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+func TestOnlyTheTargetOfACampaignIsHooked(t *testing.T) {
+	t.Setenv(wire.EnvConfig, `{"Target": "FuzzOther"}`)
+	var f testing.F
+	if reflect.ValueOf(Fuzz(&f)).Pointer() != reflect.ValueOf(f.Fuzz).Pointer() {
+		t.Error("Fuzz(f) is not f.Fuzz")
 	}
 }

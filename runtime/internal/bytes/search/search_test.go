@@ -340,8 +340,8 @@ func TestAnUnusableCorpusFolderIsAnError(t *testing.T) {
 // TestAnOracleIsGroupedByState_Slow violates one oracle in three states and another
 // one in one for each input, as no harness should.
 func TestAnOracleIsGroupedByState_Slow(t *testing.T) {
-	const maxStates = 16 // that a worker reports of one oracle
 	testslow.SkipUnlessAsked(t)
+	const maxStates = 16 // that a worker reports of one oracle
 	config := wire.Config{Seed: 1, Execs: 5000 * seeds(), MaxLen: 64, KeepOn: true}
 	c := conduct(t, t, config, ijon.Layout{}, func(_ *testing.T, in []byte) {
 		switch {
