@@ -13,7 +13,7 @@ import (
 
 // newClient returns a client with the settings of the environment and of AWS's configuration files, and those of p.
 func newClient(ctx context.Context, p *parameters) (*s3.Client, error) {
-	cfg, err := config.LoadDefaultConfig(ctx)
+	cfg, err := config.LoadDefaultConfig(ctx, config.WithRegion(p.region)) // an empty region is ignored
 	if err != nil {
 		return nil, fmt.Errorf("%w (check the AWS_ variables and ~/.aws/config)", err)
 	}

@@ -3,9 +3,8 @@
 //	file:///DIR
 //	s3://BUCKET/PREFIX?endpoint=…&use_path_style=true
 //
-// The parameters are listed in docs/reference/fleet.md. All else, such as the region, the role and the
-// credentials, comes from the configuration of the AWS SDK. A URL must hold no credentials, and they are cut from
-// errors.
+// The parameters are listed in docs/reference/fleet.md. All else, such as the role and the credentials, comes from the
+// configuration of the AWS SDK. A URL must hold no credentials, and they are cut from errors.
 //
 // With an endpoint, requests keep to what servers of other makers understand: they carry
 // no optional checksum, and no signed header that a proxy may rewrite. A response in the

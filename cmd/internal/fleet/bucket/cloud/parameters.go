@@ -13,8 +13,9 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3/types"
 )
 
-// parameters holds the query of an s3:// URL: the endpoint, and what the configuration of the AWS SDK cannot say.
+// parameters holds the query of an s3:// URL: where the bucket is, and what the configuration of the AWS SDK cannot say.
 type parameters struct {
+	region     string
 	endpoint   string
 	pathStyle  bool
 	accelerate bool
@@ -23,11 +24,10 @@ type parameters struct {
 	kmsKey     string
 }
 
-const knownParameters = "endpoint, use_path_style, accelerate, anonymous, ssetype or kmskeyid"
+const knownParameters = "region, endpoint, use_path_style, accelerate, anonymous, ssetype or kmskeyid"
 
 // replacements say what to do in place of the parameters that other tools take in their URLs.
 var replacements = map[string]string{
-	"region":                       "set AWS_REGION",
 	"profile":                      "set AWS_PROFILE",
 	"dualstack":                    "set AWS_USE_DUALSTACK_ENDPOINT",
 	"fips":                         "set AWS_USE_FIPS_ENDPOINT",
@@ -70,6 +70,8 @@ func (p *parameters) set(name, value string) error {
 			return invalid("true or false")
 		}
 		*switches[name] = on
+	case name == "region":
+		p.region = value
 	case name == "endpoint":
 		u, err := url.Parse(value)
 		if value != "" && (err != nil || u.Scheme == "" || u.Host == "") {

@@ -94,6 +94,7 @@ func TestAddress(t *testing.T) {
 		{"accelerate=true", "", "https://runs.s3-accelerate.amazonaws.com/p/k"},
 		{"accelerate=false&use_path_style=false", "", amazonURL},
 		{"", "AWS_REGION=eu-west-1", "https://runs.s3.eu-west-1.amazonaws.com/p/k"},
+		{"region=eu-west-2", "AWS_REGION=eu-west-1", "https://runs.s3.eu-west-2.amazonaws.com/p/k"},
 		{"", "AWS_USE_DUALSTACK_ENDPOINT=true", "https://runs.s3.dualstack.us-west-2.amazonaws.com/p/k"},
 		{"", "AWS_USE_FIPS_ENDPOINT=true", "https://runs.s3-fips.us-west-2.amazonaws.com/p/k"},
 
