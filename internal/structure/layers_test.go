@@ -1,7 +1,9 @@
 package structure
 
 import (
+	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,17 +14,20 @@ import (
 var layers = [][]string{
 	{"bench"},
 	{"cmd/ijongo"},
-	{"cmd/internal/report"},
+	{"cmd/internal", "cmd/internal/report"},
 	{"cmd/internal/fleet"},
 	{"cmd/internal/command"},
 	{"cmd/internal/target"},
 	{"cmd/internal/campaign"},
-	{"cmd/internal/failure", "cmd/internal/build"},
-	{"cmd/internal/project", "cmd/internal/flake"},
+	{"cmd/internal/failure"},
+	{"cmd/internal/build"},
+	{"cmd/internal/project"},
+	{"cmd/internal/flake"},
 	{"rewrite"},
 	{"annot"},
-	{"internal/dev"},
-	{"internal/cover", "internal/simulator"},
+	{"internal", "internal/dev"},
+	{"internal/cover"},
+	{"internal/simulator"},
 	{"internal/gobuild"},
 	{"internal/migrate"},
 	{"internal/base"},
@@ -37,6 +42,32 @@ func layerOf(dir string) int {
 		}
 	}
 	return -1
+}
+
+// TestContributingShowsTheTree checks the picture of the folders, which has to list the layers in their order.
+func TestContributingShowsTheTree(t *testing.T) {
+	page, err := os.ReadFile("../../CONTRIBUTING.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const indent = 2
+	var parents []string
+	above := 0
+	for _, line := range regexp.MustCompile(`(?m)^    ( *)(\w+)/( |$)`).FindAllStringSubmatch(string(page), -1) {
+		parents = append(parents[:len(line[1])/indent], line[2])
+		dir := path.Join(parents...)
+		if _, err := os.Stat("../../" + dir); err != nil {
+			t.Errorf("CONTRIBUTING.md shows %s: %v", dir, err)
+		}
+		if layer := layerOf(dir); layer >= above {
+			above = layer
+		} else if layer >= 0 {
+			t.Errorf("CONTRIBUTING.md shows %s below a lower layer", dir)
+		}
+	}
+	if above != len(layers)-1 {
+		t.Errorf("the tree of CONTRIBUTING.md ends at the layer %v", layers[above])
+	}
 }
 
 func TestImportsRunDownwards(t *testing.T) {

@@ -2,9 +2,9 @@
 //
 // These serve all the others:
 //
-//	lab         an input, and the runs of its variants
+//	lab         runs the variants of a scenario
 //	engine      chooses between bytes, nodes and clusters
-//	repro       runs an input again, and measures how often it fails
+//	repro       an input, which it runs again to measure how often it fails
 //	visit       the states that a run of a cluster has visited
 //
 // These make a failure smaller:
