@@ -31,6 +31,8 @@ func partOf(dir string) string {
 		return ""
 	case len(names) > 2 && names[1] == "internal":
 		return names[2]
+	case path.Dir(dir) == "runtime/tool/neighbor":
+		return path.Base(dir)
 	case len(names) > 1 && publicParts[names[1]] != "":
 		return publicParts[names[1]]
 	}
