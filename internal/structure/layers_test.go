@@ -82,6 +82,7 @@ func TestImportsRunDownwards(t *testing.T) {
 		}
 		for _, spec := range file.Imports {
 			dir, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "github.com/ijongo/ijongo/")
+			dir = strings.Replace(dir, "cmd/bench", "bench", 1) // bench/go.mod says why its path differs
 			if ours && layerOf(dir) < own {
 				t.Errorf("%s imports %s, which is in a higher layer", name, dir)
 			}
