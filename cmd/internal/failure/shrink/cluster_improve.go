@@ -139,7 +139,7 @@ func (k *clusterShrinker) shortenLikely() {
 	k.measure()
 	if k.lab.Err() == nil && k.chance < chance/2 {
 		k.chance = chance
-		k.adopt(before)
+		accept(k.loop, &before, tested)
 	}
 }
 

@@ -142,10 +142,11 @@ func (k *clusterShrinker) try(c *scenario.Scenario, a aim) bool {
 // take makes a candidate the best, with the chance that its runs have shown.
 func (k *clusterShrinker) take(t *tally) {
 	k.chance, k.status.Rate = t.estimate(), t.rate(trialSeeds)
-	if t.first != nil {
-		k.adopt(*t.first)
-	}
+	accept(k.loop, t.first, tested)
 }
+
+// tested is the test of a candidate whose runs have been made already.
+func tested(w *witness) *witness { return w }
 
 // test runs a candidate until it is known whether it meets an aim.
 func (k *clusterShrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
