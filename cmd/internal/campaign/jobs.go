@@ -157,7 +157,7 @@ func (s *search) waitingFailures() int {
 }
 
 // nextJob returns the index of the job that is due, or -1. Failures go before runs, and short runs before long
-// ones, which cost more and make known moves by chance. In a repeatable campaign the order must not depend on
+// ones, which cost more and take known steps by chance. In a repeatable campaign the order must not depend on
 // time, and is that of their arrival. A run waits for the confirmation of its key.
 func (s *search) nextJob() int {
 	q := &s.jobs

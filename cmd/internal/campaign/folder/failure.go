@@ -72,7 +72,7 @@ type Failure struct {
 	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
 	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
 	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause
-	Foreign   string    `json:",omitempty"` // code that it runs and a known scenario never does, if it needs the moves of that
+	Foreign   string    `json:",omitempty"` // code that it runs and a known scenario never does, if it needs the steps of that
 
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
@@ -208,7 +208,7 @@ func (f *Failure) ScenarioPath() string {
 
 // A Cause is what the scenario of a cluster's failure needs.
 type Cause struct {
-	Text     string   // the moves and settings, in words
+	Text     string   // the faults, operations and settings, in words
 	Moves    []string `json:",omitempty"` // in order, each with its state if it needs one
 	Settings []string `json:",omitempty"` // NAME=VALUE
 	Traits   []string `json:",omitempty"` // what its failing runs share and passing ones lack, if failures were told apart

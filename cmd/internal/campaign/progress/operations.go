@@ -23,7 +23,7 @@ func doubtOperations(p *Progress, facts Facts) {
 		return
 	}
 	if p.Account != nil && !facts.Near { // with -near the user has chosen the calls, which may be meant to fail
-		doubtMoves(p)
+		doubtDeclared(p)
 		doubtRequests(p)
 		doubtLies(p)
 	}
@@ -38,9 +38,9 @@ func doubtOperations(p *Progress, facts Facts) {
 	}
 }
 
-// doubtMoves adds the doubts about the moves that the harness of a cluster declares one by one. Package calls makes a
-// move of every method of a client, and some of those fail on any cluster.
-func doubtMoves(p *Progress) {
+// doubtDeclared adds the doubts about the operations that the harness of a cluster declares one by one. Package calls
+// makes an operation of every method of a client, and some of those fail on any cluster.
+func doubtDeclared(p *Progress) {
 	for _, o := range p.Account.Calls {
 		if !o.OfWorkload && !o.OfClient && o.Succeeded == 0 && o.Calls >= enoughOperations {
 			p.addUntested(fmt.Sprintf("none of %d calls of %s has succeeded, so it is not tested; the last failed with: %s (give the move what it needs, or return nil for an error that it expects)",

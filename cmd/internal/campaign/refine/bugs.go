@@ -132,7 +132,7 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 	if f == nil {
 		return nil, false, err
 	}
-	if r.Unminimized && r.isReported(f.Outcome()) { // without the known moves, the run may have another message
+	if r.Unminimized && r.isReported(f.Outcome()) { // without the known steps, the run may have another message
 		return nil, false, nil
 	}
 	f.FoundIn = j.FoundIn
