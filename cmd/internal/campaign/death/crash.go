@@ -79,7 +79,8 @@ var (
 	logFatal = regexp.MustCompile(`(?m)^log\.(\(\*Logger\)\.)?Fatal`)
 
 	// The calls by which the engine starts a run and sees its end.
-	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/runtime/(?:tool/worker|sim|nodes|internal/common/run|internal/nodes/\w+)\.|panic\().*\n\t.*\n?`)
+	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/runtime/(?:` +
+		searchPackages + `|sim|nodes|internal/common/run|internal/nodes/\w+)\.|panic\().*\n\t.*\n?`)
 	// What precedes the name of a file that is unchanged in the copy, and so has no line directive.
 	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|slots/[-0-9a-f]+)/copy/(?:_ijongo/)?`)
 	callOffset = regexp.MustCompile(`(?m) \+0x[0-9a-fN]+$`)

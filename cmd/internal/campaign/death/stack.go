@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
@@ -12,14 +11,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// notUsers are the beginnings of functions that do not belong to the user.
-var notUsers = []string{
-	"panic", "runtime.", "runtime/", "testing.", "internal/", "sync.", "sync/", "syscall.", "os.", "reflect.",
-	"github.com/ijongo/ijongo/runtime/tool/worker.", "github.com/ijongo/ijongo/runtime/tool/mutate.", "github.com/ijongo/ijongo/runtime/tool/args.", "github.com/ijongo/ijongo/runtime.",
-	"github.com/ijongo/ijongo/runtime/internal/bytes/", "github.com/ijongo/ijongo/runtime/internal/common/feedback.",
-	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/nodes/environment.",
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course.", "github.com/ijongo/ijongo/runtime/internal/common/deep.",
-}
+// searchPackages matches the packages of the runtime that make up a worker, and so call the user's code.
+const searchPackages = `tool/worker|internal/(?:bytes/search|nodes/runner|clusters/driver|common/feedback)`
+
+// notUsers matches the functions that do not belong to the user.
+var notUsers = regexp.MustCompile(`^(?:panic|(?:runtime|sync)[./]|internal/|(?:testing|syscall|os|reflect)\.|` +
+	`github\.com/ijongo/ijongo/runtime(?:/(?:` + searchPackages +
+	`|tool/(?:mutate|args)|nodes|internal/(?:nodes/environment|nodes/course|common/deep)))?\.)`)
 
 // UserFrame returns the first function of the user on the first stack of a report, with its position, or "".
 func UserFrame(report string) string {
@@ -28,7 +26,7 @@ func UserFrame(report string) string {
 		return ""
 	}
 	for _, f := range crash.Frames(stacks[0]) {
-		if !f.Creator && !slices.ContainsFunc(notUsers, func(begin string) bool { return strings.HasPrefix(f.Func, begin) }) {
+		if !f.Creator && !notUsers.MatchString(f.Func) {
 			return fmt.Sprintf("%s (%s)", f.Func, path.Base(f.Pos))
 		}
 	}

@@ -20,3 +20,18 @@ github.com/ijongo/ijongo/runtime/tool/worker.caller.func1(0xc000210000)
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
+
+func TestTheCallsOfEverySearchAreLeftOut(t *testing.T) {
+	const header, user = "goroutine N [running]:\n", "example.com/m.f(...)\n\t/m/f.go:3\n"
+	for _, pkg := range []string{
+		"tool/worker", "internal/bytes/search", "internal/nodes/runner", "internal/clusters/driver",
+	} {
+		call := "github.com/ijongo/ijongo/runtime/" + pkg + ".(*driver).Step(...)\n\t/runtime/driver.go:1\n"
+		if got := tidy(header + user + call); got != header+user {
+			t.Errorf("%s: the tidy stack is:\n%s", pkg, got)
+		}
+		if got := UserFrame("goroutine 1 [running]:\n" + call + user); got != "example.com/m.f (f.go:3)" {
+			t.Errorf("%s: the user's frame is %q", pkg, got)
+		}
+	}
+}
