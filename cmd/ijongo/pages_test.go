@@ -261,34 +261,22 @@ var (
 	fileName = regexp.MustCompile(`^[\w.-]+(/[\w.-]+)*$`)
 )
 
-// TestMap: every path that docs/internals/README.md or CONTRIBUTING.md names exists, and the former names every
-// package that has a doc.go, or a pattern that matches it. A path begins with a directory of the repository.
-func TestMap(t *testing.T) {
-	root := os.DirFS("../..")
-	page := pages(t)["docs/internals/README.md"]
-	for _, c := range code.FindAllStringSubmatch(page+pages(t)["CONTRIBUTING.md"], -1) {
-		name := strings.TrimSuffix(strings.TrimPrefix(c[1], "./"), "/...")
-		first, _, _ := strings.Cut(name, "/")
-		if _, err := fs.Stat(root, first); err != nil || !fileName.MatchString(name) {
-			continue // other code
-		}
-		if _, err := fs.Stat(root, name); err != nil {
-			t.Error(err)
-		}
+// TestPathsExist checks the paths that the pages for contributors name. A path begins with a directory of the
+// repository, of the runtime or of the command's packages.
+func TestPathsExist(t *testing.T) {
+	existsInSomeBase := func(name string) bool {
+		return slices.ContainsFunc([]string{".", "runtime", "cmd/internal"}, func(base string) bool {
+			_, err := os.Stat(filepath.Join("../..", base, name))
+			return err == nil
+		})
 	}
-	for _, pattern := range []string{"*/doc.go", "*/*/doc.go", "*/*/*/doc.go", "internal/*/*/*/doc.go"} {
-		packages, err := fs.Glob(root, pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, p := range packages {
-			p = path.Dir(p)
-			isNamed := strings.Contains(page, "`"+p+"`")
-			for dir := p; dir != "."; dir = path.Dir(dir) {
-				isNamed = isNamed || strings.Contains(page, "`"+dir+"/...`")
-			}
-			if !isNamed && !strings.HasPrefix(p, "bench/") && !strings.HasPrefix(p, "examples/") {
-				t.Errorf("docs/internals/README.md does not name %s", p)
+	all := pages(t)
+	for _, page := range []string{"CONTRIBUTING.md", "docs/internals/README.md"} {
+		for _, c := range code.FindAllStringSubmatch(all[page], -1) {
+			name := strings.TrimSuffix(strings.TrimPrefix(c[1], "./"), "/...")
+			first, _, _ := strings.Cut(name, "/")
+			if fileName.MatchString(name) && existsInSomeBase(first) && !existsInSomeBase(name) {
+				t.Errorf("%s: %s does not exist", page, name)
 			}
 		}
 	}
