@@ -73,7 +73,6 @@ func subcommands() (list []subcommand) {
 		list = append(list, subcommand{"search " + f.Name, measureFigure(f), f.About})
 	}
 	return append(list, []subcommand{
-		{"shrink", shrinking, "how short and how likely twelve real failures are after shrinking"},
 		{"causes", explanations, "what ijongo explain says of real failures with known causes, and what that costs"},
 		{"edits", edits, "check that a scenario fails with its bug and passes without it, after harmless edits or half fixes"},
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},

@@ -36,7 +36,6 @@ const (
 
 var (
 	hashicorp = runner.Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-raft.ijon")}
-	etcd      = runner.Build{Name: "etcd", Dir: "examples/etcd", Sidecars: frozen("etcd.ijon", "etcd-raft.ijon")}
 	raftGoals = runner.Build{Name: "hashicorp-goals", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-goals.ijon")}
 )
 
@@ -47,9 +46,6 @@ func example(name string, instrument ...string) runner.Build {
 
 // lostWrite matches the checks of workload.Set that miss an acknowledged value.
 const lostWrite = "reads never go back|what was written is there"
-
-// lostShrink matches a loss of what buntdb's Shrink has written. A transaction has under 200 bytes.
-const lostShrink = `power cut (loses|tears) (write|\d+ writes to) data\.db: \d{4,} bytes`
 
 // natsAt is the example of nats-server, with one of its releases.
 func natsAt(version string) runner.Build {
@@ -77,35 +73,3 @@ var Subjects = slices.Concat(field, effort, []runner.Subject{
 	recentEtcd,
 	{Name: "raft-goals", Set: Closure, Build: raftGoals, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true},
 })
-
-// Shrunk are the servers whose bugs the benchmark of shrinking uses.
-var Shrunk = []runner.Subject{
-	{Name: "raft-wal", Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []runner.Bug{fullFile}},
-	{Name: "raft-snapshots", Build: hashicorp, Test: "FuzzServers", Env: []string{"KV="}, Bugs: []runner.Bug{
-		{Name: "hashicorp/raft 697", Failure: "restored again and again"},
-	}},
-	{Name: "etcd-lease", Build: etcd, Test: "FuzzEtcd", Settings: []string{"load=light"}, Bugs: []runner.Bug{
-		{Name: "etcd, renewed lease", Failure: "a lease that was revoked is gone"},
-	}},
-	{Name: "etcd-first-start", Build: etcd, Test: "FuzzAlone", Bugs: []runner.Bug{
-		{Name: "etcd, first start", Failure: `writes succeed after the faults: .*\n.*context deadline exceeded`},
-	}},
-	{Name: "nats-api", Build: natsAt("v2.12.7"), Test: "FuzzAPI", Bugs: []runner.Bug{
-		{Name: "nats-server, a consumer's update during a shutdown", Failure: `(?s)nil pointer dereference.*jsClusteredConsumerRequest`},
-		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
-	}},
-	{Name: "prometheus", Build: example("prometheus"), Test: "FuzzSamples", Bugs: []runner.Bug{
-		{Name: "Prometheus, out-of-order sample", Failure: lostWrite},
-	}},
-	{Name: "mochi-mqtt", Build: example("mochi-mqtt"), Test: "FuzzClient", Apart: "lacks", Bugs: []runner.Bug{
-		{Name: "mochi-mqtt, unsent PUBACK", Failure: lostWrite, Evidence: `error processing packet" error="write .*Payload:` + runner.LostBytes},
-	}},
-	{Name: "buntdb", Build: example("buntdb"), Test: "FuzzCluster", Apart: "violated", Bugs: []runner.Bug{
-		{Name: "buntdb 71", Failure: "open: unexpected EOF", Evidence: `power cut tears write data\.db: \d{1,3} bytes|no space left`, Absent: lostShrink},
-		{Name: "buntdb 72", Failure: "open: invalid database", Evidence: "no space left", Absent: "power cut (loses|tears)"},
-		{Name: "buntdb, unsynced shrink", Failure: lostWrite, Evidence: lostShrink},
-	}},
-	{Name: "memberlist", Build: example("memberlist"), Test: "FuzzSeed", Bugs: []runner.Bug{
-		{Name: "memberlist, unseen member", Failure: "the machines have not agreed", Evidence: `Marking \w as failed`},
-	}},
-}

@@ -17,7 +17,7 @@ import (
 const root = "../.."
 
 // servers has the bugs of an operator by themselves, since only its evidence tells fullFile from them.
-var servers = slices.Concat(Subjects, Shrunk, []runner.Subject{{Name: "raft-operator", Bugs: operatorBugs}})
+var servers = slices.Concat(Subjects, []runner.Subject{{Name: "raft-operator", Bugs: operatorBugs}, {Name: "raft-wal", Bugs: []runner.Bug{fullFile}}})
 
 func subject(name string) runner.Subject {
 	return servers[slices.IndexFunc(servers, func(s runner.Subject) bool { return s.Name == name })]
@@ -61,18 +61,6 @@ func checkBug(t *testing.T, b *runner.Bug) {
 	}
 }
 
-// TestEvidenceOfLostValue: the evidence must be about the value that the failure names.
-func TestEvidenceOfLostValue(t *testing.T) {
-	b := subject("mochi-mqtt").Bugs[0]
-	timeline := []string{`msg="error processing packet" error="write tcp: i/o timeout" pk="{Payload:[118 55 54] Qos:1}"`}
-	for value, want := range map[string]string{"v76": "", "v7": "lacked its evidence", "v81": "lacked its evidence"} {
-		o := &wire.Outcome{Fault: wire.Violated, Text: "what was written is there: #9 lacks " + value, Timeline: timeline}
-		if got := b.Doubt(o); got != want {
-			t.Errorf("%s: %q, want %q", value, got, want)
-		}
-	}
-}
-
 // TestClassifiers gives each bug's recorded failure to all bugs of its subject.
 func TestClassifiers(t *testing.T) {
 	for _, c := range []struct{ story, subject, bug string }{
@@ -80,10 +68,6 @@ func TestClassifiers(t *testing.T) {
 		{"raft-endless-transfer", "raft-operator", "hashicorp/raft 696"},
 		{"raft-endless-snapshot", "raft-operator", ""},
 		{"raft-wal-full-file", "raft-wal", "raft-wal, full file"},
-		{"etcd-renewed-lease", "etcd-lease", "etcd, renewed lease"},
-		{"raft-endless-snapshot", "raft-snapshots", "hashicorp/raft 697"},
-		{"etcd-first-start", "etcd-first-start", "etcd, first start"},
-		{"etcd-half-made-database", "etcd-first-start", ""},
 	} {
 		story, err := os.ReadFile(filepath.Join(root, "docs/found", c.story, "story.txt"))
 		if err != nil {

@@ -67,9 +67,6 @@ type Bug struct {
 	Stages string // the file of its stages, or ""
 }
 
-// LostBytes stands in evidence for the value that a failure "lacks", as package fmt prints a slice of bytes.
-const LostBytes = "LOST"
-
 // which selects the failures that a worker reports.
 func (s *Subject) which() wire.Which {
 	if s.Others { // every failing run, since another bug may have the key of one that is sought
@@ -99,20 +96,10 @@ func (b *Bug) Doubt(o *wire.Outcome) string {
 	switch {
 	case !b.Matches(o):
 		return "did not replay"
-	case b.Evidence != "" && !has(o.Timeline, b.evidence(o)):
+	case b.Evidence != "" && !has(o.Timeline, b.Evidence):
 		return "lacked its evidence"
 	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):
 		return fmt.Sprintf("ended with %q", b.Absent)
 	}
 	return ""
-}
-
-var lacks = regexp.MustCompile(`lacks (\w+)`)
-
-// evidence is the pattern for the timeline of a failure.
-func (b *Bug) evidence(o *wire.Outcome) string {
-	if m := lacks.FindStringSubmatch(o.Text); m != nil {
-		return strings.ReplaceAll(b.Evidence, LostBytes, regexp.QuoteMeta(fmt.Sprint([]byte(m[1]))))
-	}
-	return b.Evidence
 }

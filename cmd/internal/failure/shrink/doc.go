@@ -6,8 +6,8 @@
 // better. Every result has failed in a run of its own, so the search can stop at any time.
 //
 // To add a pass, write it in a file of its engine, and add it to the list in bytes.go, nodes.go or cluster.go. An edit
-// that other packages need too belongs in package runtime/tool/scenario/edit. Keep the pass only if
-// "go run ./bench shrink" shows a gain.
+// that other packages need too belongs in package runtime/tool/scenario/edit. Keep the pass only if it shortens the
+// failures of real servers for few runs: "ijongo minimize -json" reports the runs and the gain of each pass.
 //
 // # Bytes and nodes
 //
