@@ -9,7 +9,6 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/ijongo/ijongo/internal/cover"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

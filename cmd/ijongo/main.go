@@ -18,6 +18,8 @@ import (
 	"strings"
 	"syscall"
 
+	"golang.org/x/tools/go/analysis/unitchecker"
+
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -25,7 +27,6 @@ import (
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
-	"golang.org/x/tools/go/analysis/unitchecker"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.

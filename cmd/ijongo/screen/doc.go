@@ -1,6 +1,4 @@
 // Package screen is the full-screen view of a campaign: its failures, what its runs have done,
 // and what they cover. It does not matter whether the campaign runs in this process or is
 // followed through its directory.
-//
-// This package is a part of the ijongo tool. A harness need not import it.
 package screen

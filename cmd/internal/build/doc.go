@@ -1,8 +1,6 @@
 // Package build builds a target, which is the test binary that a search runs. It finds the fuzz
 // function, makes an instrumented copy of the module, and builds the test binary of the copy.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // Copy and binary are in one directory of the user's cache, a slot. They are made again if something
 // changed: a source file of the package or of its imports, a sidecar, a setting, the go command or
 // ijongo itself. Commands that need the same build share its slot, and no build replaces one that a

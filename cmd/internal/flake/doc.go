@@ -1,8 +1,6 @@
 // Package flake runs ordinary tests deterministically under many seeds, and explains
 // why one fails only under some.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A test binary built with the overlay of package simulator and started with
 // IJONGO_SEED in its environment is a world: its goroutine schedule, clock, network
 // and random numbers are determined by the seed. The seed also injects disturbances,

@@ -11,8 +11,6 @@
 // and in the test files of a harness. The Raw functions and a function that is not called
 // directly are left out, which ijongo list reports.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A failed assertion is tolerated, and the program goes on, if a value of its details is or
 // mentions EIO or ENOSPC and that fault has been injected on its machine.
 //

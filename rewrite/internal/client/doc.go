@@ -1,8 +1,6 @@
 // Package client tells package calls of the runtime what reflection cannot: the names of a client's
 // parameters, the constants of its types, and the functions that make its options.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // [Find] finds the clients of a harness, by the type of what is assigned to calls.Client.Connect.
 // [Source] walks the types that their methods take and return, and writes a file that declares
 // them. That file is made for each build, so it cannot go stale.

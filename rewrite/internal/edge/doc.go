@@ -1,8 +1,6 @@
 // Package edge finds the edges of the control flow that need a counter, by
 // syntax alone.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A counter stands at the start of a block, and blocks are split so that edges
 // can be told apart. An absent else and an absent default are added, and the
 // condition of an else if gets a block of its own:

@@ -1,7 +1,5 @@
 // Package edit inserts text into a Go file without moving anything in it.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // No line is added, and after each insertion that is not at the end of a line a
 // /*line*/ directive restores line and column, so that traces, vet and the
 // compiler point at the user's file:

@@ -1,8 +1,6 @@
 // Package expr checks that the expression of an annotation is valid and free of side effects, and
 // generates the code that evaluates it.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // An expression is checked by go/types in the scope where it will stand. It may call conversions,
 // the builtins that only read, and functions outside of the standard library that are seen only to read. A
 // call through a variable is not followed. A call through an interface is followed if every type

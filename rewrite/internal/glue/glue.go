@@ -1,7 +1,5 @@
 // Package glue declares what the text that is inserted into a package names.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // User files get no import. What inserted text calls is declared in one added
 // file per package, under names that occur nowhere in the package's directory:
 //

@@ -9,8 +9,6 @@
 // A function literal belongs to the function around it. Text is put on one line, without comments,
 // and cut at 100 bytes.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // Any such place can be made a site on request. By default, a place is a site if it is next to a
 // lock, a channel operation or an atomic operation, or follows a log call. So is the entry of a
 // function, the start of an error path, and a place between two statements that may touch shared

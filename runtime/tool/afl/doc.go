@@ -3,8 +3,6 @@
 // Package afl makes an instrumented test binary an AFL++ target. It implements the
 // fork server protocol of versions 4.04c to 5.02c in pure Go.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // # Running afl-fuzz by hand
 //
 // The binary of "ijongo build" also works with afl-showmap, afl-cmin and afl-tmin. To use the mutator of "ijongo

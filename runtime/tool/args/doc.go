@@ -3,8 +3,6 @@
 // Package args maps the flat byte slices that an engine mutates to the
 // parameters of a fuzz function and back.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A function that takes one []byte gets the flat slice itself. For any other
 // signature the flat form is
 //

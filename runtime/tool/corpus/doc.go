@@ -2,8 +2,6 @@
 
 // Package corpus stores inputs in directories, one file per entry.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A file holds the bytes of the input and nothing else. An entry's name is the first
 // 16 hex digits of their SHA-256 ([Name]), which detects corruption and deduplicates
 // entries across writers.

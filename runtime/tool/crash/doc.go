@@ -3,8 +3,6 @@
 // Package crash reads the report with which a Go process ends, and tells whether the code under
 // test, ijongo or the host is to blame.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // It also reads the reports of the race detector ([Races]).
 //
 // A bug of ijongo and a lack of the host's memory, space, processes or descriptors are an [Error].

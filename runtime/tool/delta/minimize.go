@@ -2,8 +2,6 @@
 
 // Package delta shrinks a failing input of bytes by delta debugging (Zeller, Hildebrandt, "Simplifying and isolating
 // failure-inducing input", TSE 2002).
-//
-// This package is a part of the ijongo tool. A harness need not import it.
 package delta
 
 import (

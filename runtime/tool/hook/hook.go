@@ -1,8 +1,6 @@
 //go:build go1.26
 
 // Package hook connects an ordinary fuzz function to the worker and to the search of bytes.
-//
-// This package is a part of the ijongo tool. A harness need not import it.
 package hook
 
 import (

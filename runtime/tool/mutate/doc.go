@@ -4,8 +4,6 @@
 // layout that a harness declares, but nothing of feedback, and does not decide what to
 // run.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A harness that declares a layout (ijon.Schedule) gets schedules: a header and
 // fixed-width events. Their kinds are drawn with weights that are redrawn for each run
 // (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012). Other inputs are

@@ -2,8 +2,6 @@
 
 // Package spell finds the name that a misspelled word was meant to be, for the errors of
 // annotations and scenarios.
-//
-// This package is a part of the ijongo tool. A harness need not import it.
 package spell
 
 import "strings"

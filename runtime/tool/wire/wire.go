@@ -2,8 +2,6 @@
 
 // Package wire is the protocol between a campaign and its target processes.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A target is a test binary, started with -test.run=^FuzzXxx$ and the
 // variable [EnvConfig] in its environment. It answers on file descriptor 3
 // with one JSON [Message] a line; descriptor 4 is the other direction: in

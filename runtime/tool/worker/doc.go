@@ -3,8 +3,6 @@
 // Package worker runs inside an instrumented test binary, and makes the runs that the ijongo command asks for. It
 // serves all three engines, and imports none of them.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // # Modes
 //
 // [Hook] replaces f.Fuzz. The environment then says what this process is to do:

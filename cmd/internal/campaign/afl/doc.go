@@ -1,8 +1,6 @@
 // Package afl starts afl-fuzz on a target and reads its statistics. Package campaign
 // uses what it finds.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // It works with 4.00c and later. Newer versions get more settings, in the environment.
 // Statistics that a version does not have are zero.
 package afl

@@ -1,8 +1,6 @@
 // Package gotest runs go test on an instrumented copy of a module and collects
 // what the tests cover.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // # The directory
 //
 // All results are in one directory, by default .ijongo/test in the root of the

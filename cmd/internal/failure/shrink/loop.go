@@ -2,10 +2,10 @@ package shrink
 
 import (
 	"context"
-	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"math"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"

@@ -1,8 +1,6 @@
 // Package preempt lets a simulated goroutine lose its turn between any two
 // statements, as a real one does.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A simulation sees a goroutine only when it calls the standard library. Code
 // like this would never be interrupted there:
 //

@@ -10,11 +10,12 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
-	"golang.org/x/sync/errgroup"
 )
 
 // Readers is how many requests a reader of the store sends at once.

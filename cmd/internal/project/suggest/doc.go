@@ -1,7 +1,5 @@
 // Package suggest proposes annotations for a package, for "ijongo suggest".
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A field is worth annotating if it changes and the code branches on it, like the role or the term
 // of a node. So the package counts how many branches each field decides, and how many functions
 // write it. The comparisons show which of its values are different states:

@@ -2,7 +2,6 @@ package coverpage
 
 import (
 	"github.com/ijongo/ijongo/internal/cover"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -12,9 +12,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/cover"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
-
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // raftData is a report with some of everything: what a campaign of a few

@@ -3,9 +3,8 @@
 package compiled
 
 import (
-	"strings"
-
 	"encoding/binary"
+	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"

@@ -5,8 +5,6 @@
 // run. Unlike the native engine, it does not know which event of an input was new or
 // which operands annotations compared.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // The subpackage library is the shared object that afl-fuzz loads. It needs cgo,
 // unlike the rest of the project, and is built only by ijongo mutator.
 //
