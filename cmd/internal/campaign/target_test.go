@@ -306,7 +306,7 @@ func (t *target) keep(input []byte) bool {
 		return false
 	}
 	t.kept[name] = true
-	t.say(wire.Message{Find: &wire.Find{File: name, Why: "first letter"}})
+	t.say(wire.Message{Find: new(wire.Find)})
 	return true
 }
 

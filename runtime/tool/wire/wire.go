@@ -167,19 +167,18 @@ type Stats struct {
 	Channels  []Channel
 	Known     uint64 `json:",omitempty"` // runs whose failure does not count
 	verdict.Gaps
-	Costly      uint64     `json:",omitempty"`        // runs that did many times the usual work
-	Steps       uint64     `json:",omitempty"`        // of a cluster's scenarios that the search has drawn
-	IdleSteps   uint64     `json:",omitempty"`        // those that had no effect, but for windows
-	Withdrawn   string     `json:"Excused,omitempty"` // the first failure that did not count because of an outage
-	LeftOut     string     `json:",omitempty"`        // why the first stored scenario that was not run was not
-	Unsimulated string     `json:",omitempty"`        // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
-	Workloads   *Workloads `json:",omitempty"`        // of a simulated cluster
-	Untested    bool       `json:",omitempty"`        // every run was skipped
-	Random      bool       `json:",omitempty"`        // feedback has guided no run of bytes or nodes yet
-	Held        int64      `json:",omitempty"`        // the process exits because it retains this many bytes between runs
-	LeftFiles   bool       `json:",omitempty"`        // the worker ends because its runs have left too many files open; another one goes on
-	Why         *Why       `json:",omitempty"`        // every few seconds, and at the end
-	Steering    *Steering  `json:",omitempty"`        // of a simulated cluster
+	Costly      uint64     `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64     `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64     `json:",omitempty"` // those that had no effect, but for windows
+	LeftOut     string     `json:",omitempty"` // why the first stored scenario that was not run was not
+	Unsimulated string     `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
+	Workloads   *Workloads `json:",omitempty"` // of a simulated cluster
+	Untested    bool       `json:",omitempty"` // every run was skipped
+	Random      bool       `json:",omitempty"` // feedback has guided no run of bytes or nodes yet
+	Held        int64      `json:",omitempty"` // the process exits because it retains this many bytes between runs
+	LeftFiles   bool       `json:",omitempty"` // the worker ends because its runs have left too many files open; another one goes on
+	Why         *Why       `json:",omitempty"` // every few seconds, and at the end
+	Steering    *Steering  `json:",omitempty"` // of a simulated cluster
 	Done        bool       // last message of this process: Execs used up or stopped
 }
 
@@ -242,8 +241,6 @@ type Arm struct {
 
 // A Find is an entry that has been added to the corpus.
 type Find struct {
-	File string   // its name, as package corpus has it
-	Why  string   // channels, and how many new elements in each
 	For  []string `json:",omitempty"` // annotations, at most a few
 	Runs uint64   // of this process until then
 }

@@ -92,13 +92,13 @@ func (g *gains) addReading(id ijon.ID) *wire.Reading {
 	return &g.readings[len(g.readings)-1]
 }
 
-// SendGain reports what the latest run is the first to reach, and returns that as the news for [Worker.Save], or "".
+// SendGain reports what the latest run is the first to reach, and returns whether there is any such thing.
 // It may change the edge counters; see [ijon.Run.NewValues].
-func (w *Worker) SendGain() (news string) {
+func (w *Worker) SendGain() bool {
 	n := w.gains.send(w.link, w.cover, w.Counts.Execs, w.attempt.Causes)
 	w.Counts.Edges += n[0]
 	w.Counts.Values += n[1]
-	return feedback.News([]string{"edges", "set", "max", "bins"}, n[:])
+	return n != [4]int{}
 }
 
 // send reports the gain of the current run, if there is any. It returns the numbers of new edges, values, records and

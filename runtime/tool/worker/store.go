@@ -107,13 +107,13 @@ func (s *store) Offer(adopt func(input []byte) bool) (adopted [][]byte) {
 }
 
 // add writes a find to the queue.
-func (s *store) add(input []byte) (name string, err error) {
-	name = corpus.Name(input)
+func (s *store) add(input []byte) error {
+	name := corpus.Name(input)
 	if s.queue != nil && !s.known[name] {
 		if _, err := s.queue.Add(input); err != nil {
-			return "", corpusError{err}
+			return corpusError{err}
 		}
 	}
 	s.known[name] = true
-	return name, nil
+	return nil
 }

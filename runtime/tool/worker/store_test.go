@@ -34,7 +34,7 @@ func TestFindsOfOtherWorkersAreRead(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := s.add([]byte("own")); err != nil {
+	if err := s.add([]byte("own")); err != nil {
 		t.Fatal(err)
 	}
 	var got []string

@@ -135,7 +135,7 @@ func (w *Worker) done(_ []byte, o *wire.Outcome) {
 		a.Input = append(a.Input[:0], w.run.outcome.Input...)
 		// These get no second run. One that does not lead to its state is dropped where it is used.
 		for _, f := range w.run.outcome.Finds {
-			w.Save(f.Input, "archive+1", []string{f.For})
+			w.Save(f.Input, []string{f.For})
 		}
 	}
 	if w.run.executor != nil {
@@ -218,12 +218,11 @@ func (w *Worker) count(a *Attempt) {
 	w.Notes.See(&w.Feedback, w.Counts.Execs)
 }
 
-// Save writes an input to the corpus. News counts what is new by its kind, as in "edges+3 max+1", and reasons
-// names the annotations for which the input is kept.
-func (w *Worker) Save(input []byte, news string, reasons []string) {
-	name, err := w.Store.add(input)
+// Save writes an input to the corpus. Reasons names the annotations for which it is kept.
+func (w *Worker) Save(input []byte, reasons []string) {
+	err := w.Store.add(input)
 	if err == nil {
-		w.link.send(&wire.Message{Find: &wire.Find{File: name, Why: news, For: reasons, Runs: w.Counts.Execs}})
+		w.link.send(&wire.Message{Find: &wire.Find{For: reasons, Runs: w.Counts.Execs}})
 	}
 	w.AbortOn(err)
 }

@@ -134,9 +134,6 @@ func (f finds) any() bool { return f != finds{} }
 // onlyCells reports whether nothing is new but cells of the archive.
 func (f finds) onlyCells() bool { return f == finds{channelArchive: f[channelArchive]} }
 
-// String names the channels in which something is new.
-func (f finds) String() string { return feedback.News(channelNames(), f[:]) }
-
 func channelNames() (names []string) {
 	for _, k := range channelKinds {
 		names = append(names, k.name)

@@ -40,7 +40,7 @@ func TestAChannelIsAddedInOnePlace(t *testing.T) {
 			panic("open")
 		}
 	})
-	if len(c.Failures) != 1 || c.Last.Values != len(code)-1 || c.Finds[0].Why != "progress+1" {
+	if len(c.Failures) != 1 || c.Last.Values != len(code)-1 || c.Last.Channels[0].Name != "progress" {
 		t.Errorf("%d failures, %+v", len(c.Failures), c.Last)
 	}
 }

@@ -309,7 +309,7 @@ func (s *search) keepRead(c *candidate) {
 
 // admit adds what has been checked to the corpus.
 func (s *search) admit(e *entry, found finds, reasons []string) {
-	s.Save(e.Data, found.String(), reasons)
+	s.Save(e.Data, reasons)
 	if found.onlyCells() {
 		s.pool.cellFiles++
 	}

@@ -41,7 +41,7 @@ func (s *clusterSearch) Choose() *worker.Attempt {
 func (s *clusterSearch) Ran(o *wire.Outcome) {
 	ran := s.Outcome()
 	counts.Add(&s.Counts, &wire.Stats{
-		Steps: ran.Steps, IdleSteps: ran.Idle, Withdrawn: ran.WhyWithdrawn, LeftOut: ran.LeftOut, Unsimulated: ran.Unsimulated,
+		Steps: ran.Steps, IdleSteps: ran.Idle, LeftOut: ran.LeftOut, Unsimulated: ran.Unsimulated,
 	})
 	s.Counts.Corpus += len(ran.Finds)
 	if ran.Unstable != "" {

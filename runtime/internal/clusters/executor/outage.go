@@ -42,7 +42,6 @@ func (e *Executor) review(o *run.Outcome) error {
 
 // withdraw takes back the failure of a run.
 func withdraw(o *run.Outcome, class wire.Class, why string) {
-	o.WhyWithdrawn = fmt.Sprintf("%q failed %s", o.Failure.Check, why)
 	o.Failure, o.Withdrawn = nil, &run.Withdrawal{Failure: *o.Failure, Class: class, Why: why}
 }
 

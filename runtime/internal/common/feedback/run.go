@@ -3,9 +3,6 @@
 package feedback
 
 import (
-	"fmt"
-	"strings"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -148,14 +145,3 @@ func SlotKey(t ijon.Touch) uint64 { return ijon.HashUint(uint64(t.ID), t.Element
 // IsSituation reports whether the bins of a kind of item describe the state of a system, so that a search can return
 // to them.
 func IsSituation(kind string) bool { return kind == "cross" || kind == "trans" || kind == "seq" }
-
-// News returns the counts that are not zero with their names, as in "edges+3 max+1".
-func News(names []string, counts []int) string {
-	var parts []string
-	for i, name := range names {
-		if counts[i] > 0 {
-			parts = append(parts, fmt.Sprintf("%s+%d", name, counts[i]))
-		}
-	}
-	return strings.Join(parts, " ")
-}

@@ -70,16 +70,15 @@ type Request struct {
 
 // An Outcome is the result of one run.
 type Outcome struct {
-	Failure      *Failure
-	Played       *wire.Played
-	Timeline     []wire.Record   // if the request has Trace
-	Unstable     string          // what differed when the executor repeated the run
-	Passed       []Failure       // the known failures that it has gone past, one of each key
-	Withdrawn    *Withdrawal     // it has ended with a failure that does not count
-	WhyWithdrawn string          // that failure and the reason, in words
-	LeftOut      string          // why the input, a stored scenario, was not run
-	Unsimulated  string          // what a machine has asked for in vain: a system call of C, or a variable of the host
-	Workloads    *wire.Workloads // nil if the cluster has none
+	Failure     *Failure
+	Played      *wire.Played
+	Timeline    []wire.Record   // if the request has Trace
+	Unstable    string          // what differed when the executor repeated the run
+	Passed      []Failure       // the known failures that it has gone past, one of each key
+	Withdrawn   *Withdrawal     // it has ended with a failure that does not count
+	LeftOut     string          // why the input, a stored scenario, was not run
+	Unsimulated string          // what a machine has asked for in vain: a system call of C, or a variable of the host
+	Workloads   *wire.Workloads // nil if the cluster has none
 
 	// Of nodes:
 	NoWork bool // no node has accepted a call, or one has given up as it may

@@ -74,14 +74,14 @@ func (s *nodesSearch) chooseNew() {
 
 // Ran counts the run that has just ended, saves its input if it has found anything, and decides whether to replay it.
 func (s *nodesSearch) Ran(o *wire.Outcome) {
-	news := s.SendGain()
+	hasGained := s.SendGain()
 	passed := o.Fault == wire.OK
 	inCorpus := s.current.Checked
 	isNewInput := !inCorpus && !s.current.Again
-	isFind := passed && s.learns && news != "" && isNewInput
+	isFind := passed && s.learns && hasGained && isNewInput
 	if isFind {
 		s.ReportCovered(s.Input())
-		s.Save(s.Input(), news, nil)
+		s.Save(s.Input(), nil)
 	}
 	staysInCorpus := passed && inCorpus
 	if isFind || staysInCorpus {
