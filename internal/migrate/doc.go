@@ -22,9 +22,9 @@
 //
 //	campaign.json                2                  1 has the same fields; see [OldestCampaign]
 //	stats.jsonl                  1                  lines without a version, goals without labels: [StatsLine]
-//	failure.json                 1                  no digests: [CheckUndigested]; no facts: [Facts];
+//	failure.json                 1                  no digests: [CheckUndigested];
 //	                                                a kept run without its reason: [KeptClass]
-//	timeline.json                2                  1: [Records]; only text: [Timeline]; no field Bare: [Bare]
+//	timeline.json                2                  1: [Records]; only text: [Timeline]
 //	coverage.json                ijongo profile 3   1, 2, text and its export: [Profile], [CoveragePath]
 //	coverage/inputs.json         ijongo inputs 1    text: [Inputs], [CoveragePath]
 //	coverage/code.json           ijongo code 2      1: [Code]

@@ -20,7 +20,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
-	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -280,7 +279,7 @@ func (o *Search) remarks(d *doc.Document, f *folder.Failure) {
 		remark(d, "changed", "before shrinking, the message was: "+f.FirstMessage)
 	}
 	if i := slices.IndexFunc(f.Records, isKnown); i >= 0 {
-		known, _, _ := strings.Cut(migrate.Bare(f.Records[i]), "\n")
+		known, _, _ := strings.Cut(symptom.Bare(f.Records[i]), "\n")
 		remark(d, "note", "it may follow from a known failure earlier in its run: "+known)
 	}
 	if kinds := optionalFaults(f); len(kinds) > 0 {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -18,7 +17,7 @@ type Symptom struct {
 // Of returns the symptom of an outcome, of which it needs Key, Oracle, Text and any Facts.
 func Of(o wire.Outcome) Symptom {
 	if o.Facts == nil {
-		o.Facts = new(migrate.Facts(o.Key, o.Oracle, o.Text))
+		o.Facts = new(factsIn(o.Key, o.Oracle, o.Text))
 	}
 	return Symptom{*o.Facts, o.Key, o.Oracle, o.Text}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -34,7 +33,7 @@ func (s Symptom) Waits(timeline []wire.Record) (sentences []string, first string
 		if s.Deadlocked != nil && end-r.At > time.Millisecond { // the cycle is that of the end
 			continue
 		}
-		sentence := migrate.Bare(r)
+		sentence := Bare(r)
 		if end-r.At > time.Second { // such as a wait that a crash has ended
 			sentence = fmt.Sprintf("earlier, at %.6f: %s", r.At.Seconds(), sentence)
 		}

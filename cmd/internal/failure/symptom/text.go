@@ -1,4 +1,4 @@
-package migrate
+package symptom
 
 import (
 	"regexp"
@@ -13,9 +13,9 @@ var (
 	stalledDetail    = regexp.MustCompile(`has not (returned|exited)|no progress`)
 )
 
-// Facts reads the facts of a failure from its text, for a failure that was stored without them. The check is the one
-// that the failure violates, or "".
-func Facts(key, check, text string) wire.Facts {
+// factsIn reads the facts of a failure from its text. Only a run of a cluster always reports them, and they are lost
+// when the text is replaced. The check is the one that the failure violates, or "".
+func factsIn(key, check, text string) wire.Facts {
 	detail := strings.TrimPrefix(text, "violated: "+key+"\n")
 	if check != "" {
 		detail = strings.TrimPrefix(detail, check+": ")
@@ -41,7 +41,7 @@ func Facts(key, check, text string) wire.Facts {
 	return f
 }
 
-// Bare returns that field of the record of a waiter or a known failure, also if the record was stored without it.
+// Bare returns that field of the record of a waiter or a known failure, also for nodes, whose records lack it.
 func Bare(r wire.Record) string {
 	switch {
 	case r.Bare != "":
