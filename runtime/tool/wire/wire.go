@@ -325,7 +325,7 @@ type Outcome struct {
 	Oracle   string   `json:",omitempty"` // of Violated
 	State    string   `json:",omitempty"` // in which it was, if the harness names one; the key has it too
 	Text     string   // for display: oracle, panic value and stack
-	Facts    *Facts   `json:",omitempty"` // the facts of a cluster's failure; nil from an older runtime
+	Facts    *Facts   `json:",omitempty"` // nil if only the text is known
 	Input    []byte   `json:",omitempty"`
 	Events   uint32   // events played
 	Hash     uint64   // of the whole feedback: equal runs have equal hashes
