@@ -118,7 +118,7 @@ func randomBranches(t *testing.T, target process.Target, layout ijon.Layout, n i
 		case o.Played.Skipped > 0: // the first run with a prefix only makes the snapshot
 			branches = append(branches, branch{o, skipsRecovery})
 		}
-		if (run+1)%extendEvery == 0 && o.Fault == wire.OK {
+		if (run+1)%extendEvery == 0 && o.Ending == wire.OK {
 			prefix = input
 		}
 	}

@@ -94,7 +94,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 			if r.schedules++; r.schedules <= timedRuns {
 				r.simulated += length(o)
 			}
-			if o.Fault != wire.OK {
+			if o.Ending != wire.OK {
 				r.failed++
 				if verbose {
 					fmt.Fprintf(os.Stderr, "%s, schedule %d: %s\n", name, r.schedules-1, o.Text)

@@ -74,7 +74,7 @@ func (s *stdSurvey) check(t *testing.T, pkg string) {
 			if plain.Outcome != flake.Pass {
 				t.Skipf("in plain go test: %s", plain.Outcome)
 			}
-			seeded, err := test.Binary.Run(t.Context(), test.Name, flake.Calm(*seedFlag))
+			seeded, err := test.Binary.Run(t.Context(), test.Name, flake.World{Seed: *seedFlag})
 			if err != nil {
 				t.Fatal(err)
 			}

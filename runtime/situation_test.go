@@ -272,7 +272,7 @@ func TestSituationsAreInertWithoutAnEngine(t *testing.T) {
 	CtxLeave(0)
 	CtxExit(f)
 	if n := len(Run{}.Touched(Values, nil)); n != 0 || ctxNow.Load() != 0 || xorNow.Load() != 0 || Stack() != 0 {
-		t.Errorf("%d cells, context %x, xor %x", n, ctxNow, xorNow)
+		t.Errorf("%d cells, context %x, xor %x", n, ctxNow.Load(), xorNow.Load())
 	}
 }
 

@@ -36,7 +36,7 @@ func TestRecentEtcdScenarios(t *testing.T) {
 			t.Errorf("%s is with %v, want %v", file, s.Build.With, recentEtcd.Build.With)
 		}
 		for _, b := range recentEtcd.Bugs {
-			got := b.Matches(&wire.Outcome{Fault: wire.Violated, Text: s.Expect})
+			got := b.Matches(&wire.Outcome{Ending: wire.Violated, Text: s.Expect})
 			if want := strings.Contains(string(text), "# "+b.Name+"."); got != want {
 				t.Errorf("%s is %s: %v, want %v", file, b.Name, got, want)
 			}

@@ -75,7 +75,7 @@ func TestClassifiers(t *testing.T) {
 		}
 		text, _, _ := strings.Cut(string(story), "\n\n")
 		for _, b := range subject(c.subject).Bugs {
-			if got := b.Matches(&wire.Outcome{Fault: wire.Violated, Text: text}); got != (b.Name == c.bug) {
+			if got := b.Matches(&wire.Outcome{Ending: wire.Violated, Text: text}); got != (b.Name == c.bug) {
 				t.Errorf("%s is %s: %v", c.story, b.Name, got)
 			}
 		}
@@ -94,7 +94,7 @@ func TestClassifiersAcceptWhatScenariosExpect(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, b := range subject("raft-operator").Bugs {
-			if got := b.Matches(&wire.Outcome{Fault: wire.Violated, Text: s.Expect}); got != (b.Name == bug) {
+			if got := b.Matches(&wire.Outcome{Ending: wire.Violated, Text: s.Expect}); got != (b.Name == bug) {
 				t.Errorf("%s is %s: %v", file, b.Name, got)
 			}
 		}

@@ -197,7 +197,7 @@ func (e *engineRun) judge(input []byte, spent *wire.Spent) error {
 	switch {
 	case err != nil:
 		return err
-	case o.Fault == wire.OK:
+	case o.Ending == wire.OK:
 		e.watcher.note("a failure did not replay")
 	default:
 		e.watcher.receive(wire.Message{Spent: spent, Failure: &o})

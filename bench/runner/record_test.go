@@ -18,13 +18,13 @@ func spent(seconds int) *wire.Spent { return &wire.Spent{CPU: time.Duration(seco
 
 // failure is a message whose input is the text with which its replay fails.
 func failure(seconds int, text, again string) wire.Message {
-	return wire.Message{Spent: spent(seconds), Failure: &wire.Outcome{Fault: wire.Violated, Key: text, Text: text, Input: []byte(again)}}
+	return wire.Message{Spent: spent(seconds), Failure: &wire.Outcome{Ending: wire.Violated, Key: text, Text: text, Input: []byte(again)}}
 }
 
 func watch(bugs []Bug, messages ...wire.Message) *watcher {
 	j := &Job{Subject: Subject{Bugs: bugs}, Limit: Cost{CPU: 60}}
 	w := newWatcher(j, new(wire.Description), func(_ string, input []byte) (wire.Outcome, error) {
-		return wire.Outcome{Fault: wire.Violated, Text: string(input), Timeline: strings.Fields(string(input))}, nil
+		return wire.Outcome{Ending: wire.Violated, Text: string(input), Timeline: strings.Fields(string(input))}, nil
 	})
 	for _, m := range messages {
 		w.receive(m)
@@ -63,12 +63,12 @@ func TestWatcherAsksTheControl(t *testing.T) {
 		with, without wire.Outcome
 		counts        bool
 	}{
-		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{}, true},
-		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, false},
-		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Violated, Oracle: "stale read"}, true},
-		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Panic}, true},
-		{wire.Outcome{Fault: wire.Panic}, wire.Outcome{Fault: wire.Panic}, false},
-		{wire.Outcome{Fault: wire.Panic}, wire.Outcome{}, true},
+		{wire.Outcome{Ending: wire.Violated, Check: "two leaders"}, wire.Outcome{}, true},
+		{wire.Outcome{Ending: wire.Violated, Check: "two leaders"}, wire.Outcome{Ending: wire.Violated, Check: "two leaders"}, false},
+		{wire.Outcome{Ending: wire.Violated, Check: "two leaders"}, wire.Outcome{Ending: wire.Violated, Check: "stale read"}, true},
+		{wire.Outcome{Ending: wire.Violated, Check: "two leaders"}, wire.Outcome{Ending: wire.Panic}, true},
+		{wire.Outcome{Ending: wire.Panic}, wire.Outcome{Ending: wire.Panic}, false},
+		{wire.Outcome{Ending: wire.Panic}, wire.Outcome{}, true},
 	} {
 		w := watch([]Bug{{Name: "A"}})
 		w.replay = func(string, []byte) (wire.Outcome, error) { return c.with, nil }

@@ -82,7 +82,7 @@ func (s *Subject) which() wire.Which {
 
 // Matches reports whether a run has the failure of the bug, whatever its cause.
 func (b *Bug) Matches(o *wire.Outcome) bool {
-	return o.Fault != wire.OK && regexp.MustCompile(b.Failure).MatchString(o.Text)
+	return o.Ending != wire.OK && regexp.MustCompile(b.Failure).MatchString(o.Text)
 }
 
 // lastLines is the end of a timeline.

@@ -139,7 +139,7 @@ func (w *watcher) doubt(b *Bug, input []byte) (string, error) {
 		return doubt, err
 	}
 	without, err := w.control(input)
-	if without.Fault != wire.OK && without.Oracle == again.Oracle {
+	if without.Ending != wire.OK && without.Check == again.Check {
 		return "came without the bug too: " + again.Key, err
 	}
 	return "", err
@@ -153,7 +153,7 @@ func (w *watcher) addOther(o *wire.Outcome) error {
 		return nil
 	}
 	w.Others = append(w.Others, Other{Key: o.Key, Visits: Visits{First: w.Spent, Runs: 1}})
-	if o.Fault == wire.Hang { // its replay would take as long
+	if o.Ending == wire.Hang { // its replay would take as long
 		return nil
 	}
 	_, err := w.replay(fmt.Sprint("other ", len(w.Others)), o.Input)

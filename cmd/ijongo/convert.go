@@ -29,7 +29,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
-	if o.Fault == wire.OK {
+	if o.Ending == wire.OK {
 		logTo(stderr, "the input does not fail")
 	}
 	if *out != "" {

@@ -107,7 +107,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 	out := &reporter{
 		Search: report.Search{
 			Target: t, Sources: t.Sources(ctx), Aim: opened.Aim, Causes: manifest.Causes, Again: again,
-			AtOnce: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
+			AsFound: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
 		},
 		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
 		terse: !t.Package.Simulated && !f.json && !f.markdown, keepGoing: c.KeepGoing,

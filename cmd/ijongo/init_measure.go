@@ -54,7 +54,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	if err != nil {
 		return err
 	}
-	if calm.Fault != wire.OK {
+	if calm.Ending != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
 		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), adviceOn(calm))
 	}
@@ -166,7 +166,7 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) e
 		} else {
 			record.File, text = file, text+doc.Indent(selfCommand("replay", pathArg(file)))+"\n"
 		}
-	case t.Fault == wire.OK:
+	case t.Ending == wire.OK:
 		record.Recovery = scaffold.Recovery(t.Records())
 		text = fmt.Sprintf("after %q %s\n", t.Action, m.passes(record.Recovery))
 	}

@@ -107,7 +107,7 @@ func (o *reporter) minimized(f *folder.Failure) {
 	switch {
 	case o.json:
 		o.failure("failure", f)
-	case o.AtOnce:
+	case o.AsFound:
 		o.printed[f.Name] = f
 		o.show(f)
 	}
@@ -148,7 +148,7 @@ func (o *reporter) result(r *campaign.Result) error {
 		o.Notes(r)
 		fmt.Fprint(o.stderr, o.Account(r))
 	}
-	if !o.AtOnce { // after the account, so that a failure is what remains on the screen
+	if !o.AsFound { // after the account, so that a failure is what remains on the screen
 		o.show(r.Found...)
 	}
 	if onlyFailures {
@@ -160,7 +160,7 @@ func (o *reporter) result(r *campaign.Result) error {
 
 // abort prints the failures that a campaign had found before an error ended it, and returns the error.
 func (o *reporter) abort(r *campaign.Result, err error) error {
-	if r != nil && !o.json && !o.comment && !o.AtOnce {
+	if r != nil && !o.json && !o.comment && !o.AsFound {
 		o.show(r.Found...)
 	}
 	return err

@@ -97,7 +97,7 @@ func TestNothingFound(t *testing.T) {
 	if len(r.Found) != 0 || r.Runs != c.Execs || r.Corpus == 0 {
 		t.Errorf("found %v in %d runs, corpus %d", r.Found, r.Runs, r.Corpus)
 	}
-	if want := (progress.Best{"max", "term", "5000"}); len(r.Best) != 1 || r.Best[0] != want {
+	if want := (progress.Best{Verb: "max", Name: "term", Value: "5000"}); len(r.Best) != 1 || r.Best[0] != want {
 		t.Errorf("best = %v, want %v", r.Best, want)
 	}
 }
@@ -158,7 +158,7 @@ func TestTargetThatDiesBeforeItsFirstRun(t *testing.T) {
 func TestFailures(t *testing.T) {
 	for _, tt := range []struct {
 		how, key string
-		fault    wire.Fault
+		fault    wire.Ending
 		text     string
 	}{
 		{"fails", "Leader completeness!", wire.Violated, "entry 3 is gone"},
@@ -174,7 +174,7 @@ func TestFailures(t *testing.T) {
 				t.Fatalf("%d failures, want 1", len(r.Found))
 			}
 			f := r.Found[0]
-			if string(f.Input) != "X" || f.Fault != tt.fault || f.Flaky() || f.Size != 1 || f.Found != 8 {
+			if string(f.Input) != "X" || f.Ending != tt.fault || f.Flaky() || f.Size != 1 || f.Found != 8 {
 				t.Errorf("failure %+v", f)
 			}
 			contains(t, "key", f.Key, strings.TrimSuffix(tt.key, "."))
@@ -207,7 +207,7 @@ func TestHang(t *testing.T) {
 	c, _ := config(t, "hangs")
 	c.Timeout = 200 * time.Millisecond
 	r := mustRun(t, c)
-	if len(r.Found) != 1 || r.Found[0].Fault != wire.Hang {
+	if len(r.Found) != 1 || r.Found[0].Ending != wire.Hang {
 		t.Fatalf("found %v, want a hang", r.Found)
 	}
 	contains(t, "text", r.Found[0].Text, "longer than 400ms", "goroutine N [sleep", "target_test.go")

@@ -124,7 +124,7 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 	if pass.isCurrent() {
 		return nil // an earlier search has judged it, and nothing has changed since
 	}
-	if s.trustsOneRun() && first.Fault == wire.OK {
+	if s.trustsOneRun() && first.Ending == wire.OK {
 		return nil
 	}
 	isWithinLimits := first.Played != nil && !first.Played.BeyondLimits
@@ -206,7 +206,7 @@ type passFile struct {
 // passFileOf returns the passFile for a scenario, given its first run. It returns the zero value if that run has
 // failed or does not identify its build.
 func (s *search) passFileOf(f *judge.Scenario, first wire.Outcome) passFile {
-	if first.Fault != wire.OK || first.Played == nil || first.Played.Build == "" {
+	if first.Ending != wire.OK || first.Played == nil || first.Played.Build == "" {
 		return passFile{}
 	}
 	inputs := fmt.Appendf(f.Format(), "%q %q %q %v", first.Played.Build, s.Code, folder.Version(), s.Timeout)

@@ -142,7 +142,7 @@ func TestHangsOfAFL(t *testing.T) {
 	c, n := aflConfig(t, "knows words", "hang harmless, hang HANGS, hang HANG, ends")
 	c.KeepGoing, c.Timeout = true, 200*time.Millisecond
 	r := mustRun(t, c)
-	if len(r.Found) != 1 || r.Found[0].Fault != wire.Hang || string(r.Found[0].Input) != "HANGS" {
+	if len(r.Found) != 1 || r.Found[0].Ending != wire.Hang || string(r.Found[0].Input) != "HANGS" {
 		t.Errorf("found %+v", r.Found)
 	}
 	contains(t, "news", n.String(), "AFL says that it hangs, and it does not in 1 run alone; no failure")

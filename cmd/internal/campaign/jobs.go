@@ -38,7 +38,7 @@ func (c *Config) byRuns() bool { return c.Time == 0 && c.Execs > 0 }
 
 // isRepeat reports whether a failing run is to be compared with what is known of its key.
 func (s *search) isRepeat(o *wire.Outcome) bool {
-	if !s.triage.Apart || repro.Fatal(o.Fault) {
+	if !s.triage.Apart || repro.Fatal(o.Ending) {
 		return false
 	}
 	for key := range s.seen {

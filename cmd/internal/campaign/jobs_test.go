@@ -76,7 +76,7 @@ func TestShortRunsGoFirst(t *testing.T) {
 func TestConfirmingDoesNotWaitForShrinking(t *testing.T) {
 	c, _ := config(t, "fails")
 	c.KeepGoing, c.Execs = true, 1
-	c.Suspects = []wire.Outcome{{Fault: wire.Violated, Key: "first", Input: []byte("X")}, {Fault: wire.Violated, Key: "second", Input: []byte("harmless")}}
+	c.Suspects = []wire.Outcome{{Ending: wire.Violated, Key: "first", Input: []byte("X")}, {Ending: wire.Violated, Key: "second", Input: []byte("harmless")}}
 	both, confirmed := make(chan struct{}), 0
 	c.Failed = func(*folder.Failure) {
 		if confirmed++; confirmed == 2 {

@@ -73,7 +73,7 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 			"(if they always do, declare it with c.Move)", step.Name)
 	case p.BeyondLimits:
 		return blameLimits(ctx, r, f, s)
-	case p.Missed != nil && o.Fault == wire.OK:
+	case p.Missed != nil && o.Ending == wire.OK:
 		c.Logf("%v", f.Errorf(rules.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
 	}
 	for _, idle := range o.Played.Idle {

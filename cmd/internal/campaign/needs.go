@@ -43,8 +43,8 @@ func (s *search) findNeeds(ctx context.Context) error {
 // happens at random moments. After an error, only n.Triggers is incomplete.
 func (s *search) needOf(ctx context.Context, f *folder.Failure) (n advice.Need, err error) {
 	n = advice.Need{Failure: f.Name, Check: f.Key}
-	if f.Oracle != "" {
-		n.Check = f.Oracle
+	if f.Check != "" {
+		n.Check = f.Check
 	}
 	steps := f.ParsedInput().Scenario
 	if steps != nil {
@@ -61,7 +61,7 @@ func (s *search) needOf(ctx context.Context, f *folder.Failure) (n advice.Need, 
 		return n, nil
 	}
 	switch {
-	case repro.Fatal(f.Fault):
+	case repro.Fatal(f.Ending):
 		n.Untested = "it ends the process"
 	case !s.TestTriggers:
 		n.Untested = "the search ran without -why"

@@ -65,7 +65,7 @@ func (p *pending) next() (*triage.Suspect, error) {
 	for len(p.records) > 0 {
 		f := p.records[0]
 		if p.records = p.records[1:]; !p.judged[corpus.Name(f.Original)] {
-			s := newPending(f.Original, f.Fault, leftUnconfirmed)
+			s := newPending(f.Original, f.Ending, leftUnconfirmed)
 			s.Record = f
 			s.FoundIn = f.FoundIn
 			return s, nil
@@ -105,7 +105,7 @@ func (p *pending) next() (*triage.Suspect, error) {
 }
 
 // saved is an input that an instance has saved and that has not been judged.
-func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), writer string, fault wire.Fault, why string) (*triage.Suspect, error) {
+func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), writer string, ending wire.Ending, why string) (*triage.Suspect, error) {
 	files, err := list(p.folder.Dir, writer)
 	if err != nil {
 		return nil, err
@@ -115,7 +115,7 @@ func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), w
 			continue
 		}
 		if input, err := f.Read(); err == nil && !p.judged[corpus.Name(input)] {
-			s := newPending(input, fault, why)
+			s := newPending(input, ending, why)
 			s.FoundIn = p.numberOf(writer, f.Path)
 			return s, nil
 		}
@@ -153,8 +153,8 @@ func (s seenFiles) take(f corpus.File, final bool) bool {
 	return true
 }
 
-func newPending(input []byte, fault wire.Fault, why string) *triage.Suspect {
-	return &triage.Suspect{Outcome: wire.Outcome{Fault: fault, Key: why, Input: input}, Died: true, Pending: true}
+func newPending(input []byte, ending wire.Ending, why string) *triage.Suspect {
+	return &triage.Suspect{Outcome: wire.Outcome{Ending: ending, Key: why, Input: input}, Died: true, Pending: true}
 }
 
 // drop notes that an input has been judged.

@@ -59,7 +59,7 @@ func (s *search) needsRecheck(f *folder.Failure, mayPass bool) bool {
 		return true
 	}
 	// The search has failed already, so it skips fixed failures, and hangs, which each cost the timeout.
-	return f.Fixed.IsZero() && f.Fault != wire.Hang
+	return f.Fixed.IsZero() && f.Ending != wire.Hang
 }
 
 // sameTarget reports whether a failure was found with the build flags and the settings of this campaign.

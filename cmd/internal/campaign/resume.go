@@ -52,7 +52,7 @@ func (s *search) resumeCut(ctx context.Context, f *folder.Failure) error {
 	if err != nil {
 		return err
 	}
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		s.addSuspect(triage.Suspect{Outcome: o}, compareByCause)
 	}
 	isSameCode := f.CutCode != "" && f.CutCode == s.Code

@@ -52,7 +52,7 @@ func TestEach(t *testing.T) {
 // The bytes of a cluster whose run tells no scenario shrink like any others.
 func TestMinimizeBytes(t *testing.T) {
 	r := runner(t, "fails")
-	f := &folder.Failure{Key: "Leader completeness!", Fault: wire.Violated, Hits: 1, Runs: 1, Input: []byte(strings.Repeat("a", 30) + "X" + strings.Repeat("b", 50))}
+	f := &folder.Failure{Key: "Leader completeness!", Ending: wire.Violated, Hits: 1, Runs: 1, Input: []byte(strings.Repeat("a", 30) + "X" + strings.Repeat("b", 50))}
 	for _, cluster := range []bool{false, true} {
 		var sizes []int
 		d := &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: cluster}}
@@ -84,7 +84,7 @@ func TestRunnerTimeline(t *testing.T) {
 func TestTimelineOfDeath(t *testing.T) {
 	r := runner(t, "exits")
 	o, err := r.Failure(repro.Input{Data: []byte("ABCDXEF")}, &wire.Description{Layout: wire.Layout{Record: 1}}).Trace(t.Context())
-	if err != nil || o.Fault != wire.Exit || strings.Join(o.Timeline, " ") != "A B C D" {
+	if err != nil || o.Ending != wire.Exit || strings.Join(o.Timeline, " ") != "A B C D" {
 		t.Errorf("outcome %+v, %v", o, err)
 	}
 }

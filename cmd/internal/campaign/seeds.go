@@ -91,7 +91,7 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 			switch {
 			case err != nil:
 				return good, err
-			case o.Fault != wire.OK:
+			case o.Ending != wire.OK:
 				s.addSuspect(triage.Suspect{Outcome: o}, compareByKey)
 				continue
 			}

@@ -101,7 +101,7 @@ func (s *search) dropSuspects() {
 // leaveSuspect counts a hang or a lack of memory that the campaign has no time to confirm. Other suspects
 // have been saved as failures, or were killed by whoever has ended the campaign.
 func (s *search) leaveSuspect(c triage.Suspect) {
-	if !c.Pending && (c.Fault == wire.Hang || c.Fault == wire.Memory) {
+	if !c.Pending && (c.Ending == wire.Hang || c.Ending == wire.Memory) {
 		s.setAsideEnded(triage.AsideOf(wire.Unexamined, "and the search ended before that was confirmed", c.Outcome))
 	}
 }
@@ -156,7 +156,7 @@ func (s *search) addFailure(f *folder.Failure) {
 // it. The record has a directory of its own: it must not replace one that is confirmed. Hangs,
 // kills and a lack of memory are often not the fault of their input, and wait in suspects/.
 func (s *search) saveUnconfirmed(c triage.Suspect) {
-	if c.Fault == wire.Hang || c.Fault == wire.Memory || death.IsKilled(c.Outcome) || s.unconfirmed[c.Key] != nil || s.index(c.Key) >= 0 {
+	if c.Ending == wire.Hang || c.Ending == wire.Memory || death.IsKilled(c.Outcome) || s.unconfirmed[c.Key] != nil || s.index(c.Key) >= 0 {
 		return
 	}
 	f := s.triage.NewFailure(c.Outcome, c.Parsed)

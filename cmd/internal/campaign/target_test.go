@@ -208,24 +208,24 @@ func (t *target) play(input []byte) wire.Outcome {
 	case t.how == "knows words" && strings.Contains(s, "HANG"):
 		time.Sleep(time.Hour)
 	case t.how == "knows words" && strings.Contains(s, "BANG"):
-		return wire.Outcome{Fault: wire.Violated, Key: "bang", Text: "it was BANG"}
+		return wire.Outcome{Ending: wire.Violated, Key: "bang", Text: "it was BANG"}
 	case t.how == "knows words" && strings.Contains(s, "BOOM"):
-		return wire.Outcome{Fault: wire.Violated, Key: "boom", Text: "it was BOOM"}
+		return wire.Outcome{Ending: wire.Violated, Key: "boom", Text: "it was BOOM"}
 	case t.how == "dies of its seed" && s == "seed":
 		panic("every seed kills me")
 	case t.how == "fails on small letters" && strings.Contains(s, "x"):
-		return wire.Outcome{Fault: wire.Violated, Key: "small", Text: "too small"}
+		return wire.Outcome{Ending: wire.Violated, Key: "small", Text: "too small"}
 	case t.how == "takes its time": // the later in the alphabet, the less
 		time.Sleep(60*time.Millisecond + time.Duration('z'-s[0])*time.Millisecond)
 		return wire.Outcome{Text: s}
 	case t.how == "fails twice" && strings.Contains(s, "Y"):
-		return wire.Outcome{Fault: wire.Violated, Key: "other", Text: "the other oracle"}
+		return wire.Outcome{Ending: wire.Violated, Key: "other", Text: "the other oracle"}
 	case (t.how == "fails" || t.how == "fails twice") && strings.Contains(s, "X"):
-		return wire.Outcome{Fault: wire.Violated, Key: "Leader completeness!", Text: "entry 3 is gone"}
+		return wire.Outcome{Ending: wire.Violated, Key: "Leader completeness!", Text: "entry 3 is gone"}
 	case t.how == "fails in the search only" && strings.Contains(s, "X") && t.config.Mode == wire.Search:
-		return wire.Outcome{Fault: wire.Violated, Key: "ghost", Text: "seen once"}
+		return wire.Outcome{Ending: wire.Violated, Key: "ghost", Text: "seen once"}
 	case t.how == "fails every other time" && strings.Contains(s, "X") && (t.config.Mode == wire.Search || t.runs%2 == 0):
-		return wire.Outcome{Fault: wire.Violated, Key: "coin", Text: "tails"}
+		return wire.Outcome{Ending: wire.Violated, Key: "coin", Text: "tails"}
 	}
 	return wire.Outcome{Events: uint32(len(input))}
 }
@@ -282,7 +282,7 @@ func (t *target) search() {
 
 func (t *target) once(input []byte) bool {
 	o := t.run(input)
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		o.Input = input
 		t.say(wire.Message{Failure: &o})
 		if !t.config.KeepOn {

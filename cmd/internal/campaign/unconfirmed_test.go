@@ -49,7 +49,7 @@ func TestFailureThatIsNotShrunk(t *testing.T) {
 func TestShrinkingOutOfTime(t *testing.T) {
 	c, _ := config(t, "fails")
 	c.Shrink, c.Execs = time.Nanosecond, 1
-	c.Suspects = []wire.Outcome{{Fault: wire.Violated, Key: "Leader completeness!", Input: []byte("AXB")}}
+	c.Suspects = []wire.Outcome{{Ending: wire.Violated, Key: "Leader completeness!", Input: []byte("AXB")}}
 	r := mustRun(t, c)
 	if len(r.Found) != 1 || !r.Found[0].Unfinished || string(r.Found[0].Input) != "AXB" || len(r.Found[0].Timeline) != 3 {
 		t.Errorf("found %+v", r.Found)
@@ -60,7 +60,7 @@ func TestShrinkingOutOfTime(t *testing.T) {
 func TestUnlikeFailureIsKept(t *testing.T) {
 	c, _ := config(t, "fails")
 	const key = "Leader completeness!"
-	old := &folder.Failure{Name: folder.NameOf(key, key), Key: key, Fault: wire.Violated, Hits: 1, Runs: 1, Text: "connection refused"}
+	old := &folder.Failure{Name: folder.NameOf(key, key), Key: key, Ending: wire.Violated, Hits: 1, Runs: 1, Text: "connection refused"}
 	if err := old.Save(c.Folder.FailuresDir(), &wire.Description{Args: []string{"[]byte"}}); err != nil {
 		t.Fatal(err)
 	}

@@ -123,7 +123,7 @@ func (o *Search) postedFailure(d *doc.Document, f *folder.Failure) error {
 func headline(f *folder.Failure) string { return symptomOf(f).Headline() }
 
 func symptomOf(f *folder.Failure) symptom.Symptom {
-	return symptom.Of(wire.Outcome{Key: f.Key, Oracle: f.Oracle, Text: f.Text, Facts: f.Facts})
+	return symptom.Of(wire.Outcome{Key: f.Key, Check: f.Check, Text: f.Text, Facts: f.Facts})
 }
 
 // mostInput is the longest input that a comment has, in bytes of its text.

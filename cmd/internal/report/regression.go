@@ -52,7 +52,7 @@ func (o *Search) withReplayFlags(command string, f *folder.Failure) doc.Verbatim
 	if f.GoTestCount > 1 {
 		flags = append(flags, fmt.Sprint("-count=", f.GoTestCount))
 	}
-	if f.Fault == wire.Hang {
+	if f.Ending == wire.Hang {
 		flags = append(flags, "-timeout="+o.Target.Info.Timeout.String())
 	}
 	return doc.Verbatim(command + " " + quote.Shell(flags...))

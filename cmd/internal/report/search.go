@@ -32,7 +32,7 @@ type Search struct {
 	// Again returns the command that repeats the first hit of a bin.
 	Again func(dirs []string, first string) string
 
-	AtOnce      bool // failures are printed when they are found, not at the end
+	AsFound     bool // failures are printed when they are found, not at the end
 	Unshrunk    bool // shrinking is off
 	Unpublished bool // scenarios stay out of testdata
 	InTurn      bool // a summary of several campaigns follows
@@ -49,7 +49,7 @@ func (o *Search) logf(format string, args ...any) { o.Target.Logf("%s", doc.F(fo
 // Suspected reports a failure that is not confirmed yet.
 func (o *Search) Suspected(f *folder.Failure) {
 	text := reason(f)
-	if f.Oracle != "" && strings.HasPrefix(text, f.Oracle) { // alone, the name of a check reads as good news
+	if f.Check != "" && strings.HasPrefix(text, f.Check) { // alone, the name of a check reads as good news
 		text = "violated: " + text
 	}
 	o.logf("a run fails: %s; confirming %s", o.Sources.Localize(text), near(f.Dir))
@@ -57,7 +57,7 @@ func (o *Search) Suspected(f *folder.Failure) {
 
 // reason says in one line why a run has failed.
 func reason(f *folder.Failure) string {
-	if f.Oracle == wire.ExitCheck && f.State != "" { // the text begins with the exit code, and the key has its cause
+	if f.Check == wire.ExitCheck && f.State != "" { // the text begins with the exit code, and the key has its cause
 		return f.Key
 	}
 	return strings.TrimPrefix(cmp.Or(symptom.FirstLine(f.Key, f.Text), f.Key), "panic: ijon: ")
@@ -67,7 +67,7 @@ func reason(f *folder.Failure) string {
 // returns its message and names its scenario.
 func (o *Search) Failed(f *folder.Failure) (preview string) {
 	what := "failure"
-	if f.Fault == wire.Violated {
+	if f.Ending == wire.Violated {
 		what = "violated"
 	}
 	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking

@@ -144,7 +144,7 @@ func Failures(failures []*folder.Failure) string {
 		d.Line("  failures     %d%s", n, doc.If(n < len(distinct), ", and %d fixed", len(distinct)-n))
 		for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
 			rest := slices.DeleteFunc([]string{near(fileOf(f)), f.FoundIn.String(), causeOf(f)}, func(s string) bool { return s == "" })
-			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Record().Words(), f.Length(), strings.Join(rest, "  "))
+			d.Row("    %s\t%s\t%s\t%s\t%s", f.Ending, f.Key, f.Record().Words(), f.Length(), strings.Join(rest, "  "))
 		}
 	})
 }

@@ -36,7 +36,7 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 	}
 	rest := slices.DeleteFunc(o.ran(r.Progress), func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) })
 	lines := hazardLines(rest)
-	if reportHasCrossings := !o.AtOnce && slices.ContainsFunc(r.Found, isDoubtful); runsDiffer && !reportHasCrossings {
+	if reportHasCrossings := !o.AsFound && slices.ContainsFunc(r.Found, isDoubtful); runsDiffer && !reportHasCrossings {
 		lines = append(lines, crossingLines(slices.DeleteFunc(rest, func(c rewrite.Cause) bool { return !c.Crossing }))...)
 	}
 	for _, line := range lines {

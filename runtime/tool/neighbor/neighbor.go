@@ -42,7 +42,7 @@ func Play[N interface{ Format() []byte }](play rules.Player, neighbors []N, yiel
 		inputs = append(inputs, n.Format())
 	}
 	for o, err := range play(slices.Values(inputs)) {
-		if err != nil || !yield(neighbors[0], o) || o.Fault == wire.Hang {
+		if err != nil || !yield(neighbors[0], o) || o.Ending == wire.Hang {
 			return err
 		}
 		neighbors = neighbors[1:]

@@ -20,7 +20,7 @@ func TestInTurns(t *testing.T) {
 func TestPlayStopsAfterAHang(t *testing.T) {
 	play := func(iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
 		return func(yield func(wire.Outcome, error) bool) {
-			_ = yield(wire.Outcome{}, nil) && yield(wire.Outcome{Fault: wire.Hang}, nil) && yield(wire.Outcome{}, nil)
+			_ = yield(wire.Outcome{}, nil) && yield(wire.Outcome{Ending: wire.Hang}, nil) && yield(wire.Outcome{}, nil)
 		}
 	}
 	var seeds []uint64

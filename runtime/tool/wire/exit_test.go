@@ -15,7 +15,7 @@ func TestStoredExit(t *testing.T) {
 		{ExitCheck + ", stale pid file", ExitCheck + ", lease ran out", false},
 		{"safety, joint", "safety", false},
 	} {
-		if o := (Outcome{Fault: Crash, Key: c.now}); o.FailsWith(c.stored) != c.want {
+		if o := (Outcome{Ending: Crash, Key: c.now}); o.FailsWith(c.stored) != c.want {
 			t.Errorf("%q fails with %q: want %v", c.now, c.stored, c.want)
 		}
 	}
@@ -24,7 +24,7 @@ func TestStoredExit(t *testing.T) {
 // TestFormerKey has a failure that an earlier release has stored, or listed as known, by another key.
 func TestFormerKey(t *testing.T) {
 	const key, former = ExitCheck + ", a vote from a peer", ExitCheck + ", M vote from M peer"
-	o := &Outcome{Fault: Violated, Key: key, Former: former, Text: "violated: " + key + "\nb: exit 1"}
+	o := &Outcome{Ending: Violated, Key: key, Former: former, Text: "violated: " + key + "\nb: exit 1"}
 	if !o.FailsWith(key) || !o.FailsWith(former) || o.FailsWith(ExitCheck+", M vote") {
 		t.Error("it does not fail with exactly its two keys")
 	}

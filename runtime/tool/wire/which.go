@@ -79,7 +79,7 @@ func (o *Outcome) own() *Outcome {
 	default:
 		return o
 	}
-	return &Outcome{Key: o.Key, Former: o.Former, Oracle: o.Oracle, Facts: o.Facts, Text: text + "\n" + o.Key}
+	return &Outcome{Key: o.Key, Former: o.Former, Check: o.Check, Facts: o.Facts, Text: text + "\n" + o.Key}
 }
 
 func (o *Outcome) matches(pattern *regexp.Regexp) bool {
@@ -104,13 +104,13 @@ func (o *Outcome) timelineForms() []string {
 		return nil
 	}
 	message := strings.TrimSuffix(o.Text[len(title):], "\n")
-	message = strings.TrimPrefix(message, o.Oracle+": ") // the text of a cluster repeats the check
+	message = strings.TrimPrefix(message, o.Check+": ") // the text of a cluster repeats the check
 	forms := []string{o.Key, o.Key + ": " + message}
-	if o.Oracle != "" && o.Oracle != o.Key { // a cluster leaves the state out
-		forms = append(forms, o.Oracle+": "+message)
+	if o.Check != "" && o.Check != o.Key { // a cluster leaves the state out
+		forms = append(forms, o.Check+": "+message)
 	}
 	if f := o.Facts; f != nil && f.Panicked {
-		forms = append(forms, o.Oracle+": "+f.Machine+" panics"+strings.TrimPrefix(o.Text, f.Lead))
+		forms = append(forms, o.Check+": "+f.Machine+" panics"+strings.TrimPrefix(o.Text, f.Lead))
 	}
 	return forms
 }

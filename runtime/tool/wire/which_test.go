@@ -5,8 +5,8 @@ package wire
 import "testing"
 
 func TestKnownMatchesTheLineOfATimeline(t *testing.T) {
-	ofNodes := Outcome{Key: "alive", Oracle: "alive", Text: "violated: alive\na lists d\n"}
-	ofCluster := Outcome{Key: "alive, on a", Oracle: "alive", Text: "violated: alive, on a\nalive: a lists d\n"}
+	ofNodes := Outcome{Key: "alive", Check: "alive", Text: "violated: alive\na lists d\n"}
+	ofCluster := Outcome{Key: "alive, on a", Check: "alive", Text: "violated: alive, on a\nalive: a lists d\n"}
 	for pattern, want := range map[string]Class{
 		"^violated: alive: a lists d$": Known,
 		"^alive: a lists":              Known,

@@ -291,18 +291,18 @@ type Request struct {
 	Stop *Stop `json:",omitempty"` // for a debugger
 }
 
-// A Fault is how a run failed.
-type Fault string
+// An Ending says whether a run has failed, and how.
+type Ending string
 
 const (
-	OK       Fault = ""
-	Failed   Fault = "failed"   // t.Fail or its like
-	Panic    Fault = "panic"    // on the goroutine of the run
-	Violated Fault = "violated" // an oracle named by ijon.Violated or always
-	Crash    Fault = "crash"    // the process died
-	Exit     Fault = "exit"     // the process ended with os.Exit
-	Hang     Fault = "hang"     // longer than the timeout
-	Memory   Fault = "memory"   // more than the limit
+	OK       Ending = ""
+	Failed   Ending = "failed"   // t.Fail or its like
+	Panic    Ending = "panic"    // on the goroutine of the run
+	Violated Ending = "violated" // a check named by ijon.Violated or always
+	Crash    Ending = "crash"    // the process died
+	Exit     Ending = "exit"     // the process ended with os.Exit
+	Hang     Ending = "hang"     // longer than the timeout
+	Memory   Ending = "memory"   // more than the limit
 )
 
 // Touched is the feedback of a run in every channel. The numbers are stable across the
@@ -319,11 +319,11 @@ type Reach struct{ Slot, Value uint64 }
 
 // An Outcome is the result of one run.
 type Outcome struct {
-	Fault    Fault
+	Ending   Ending   `json:"Fault"`
 	Key      string   // groups failures: the oracle and the state, or the kind and place of the fault
-	Former   string   `json:",omitempty"` // the key that earlier releases gave this failure, if that is another
-	Oracle   string   `json:",omitempty"` // of Violated
-	State    string   `json:",omitempty"` // in which it was, if the harness names one; the key has it too
+	Former   string   `json:",omitempty"`       // the key that earlier releases gave this failure, if that is another
+	Check    string   `json:"Oracle,omitempty"` // the one that was violated
+	State    string   `json:",omitempty"`       // in which it was, if the harness names one; the key has it too
 	Text     string   // for display: oracle, panic value and stack
 	Facts    *Facts   `json:",omitempty"` // nil if only the text is known
 	Input    []byte   `json:",omitempty"`
@@ -342,7 +342,7 @@ type Outcome struct {
 
 // FailsWith reports whether the run has failed, and with this key.
 func (o *Outcome) FailsWith(key string) bool {
-	return o.Fault != OK && (o.Key == key || o.Former != "" && o.Former == key || refines(o.Key, key))
+	return o.Ending != OK && (o.Key == key || o.Former != "" && o.Former == key || refines(o.Key, key))
 }
 
 // FormerText returns the text with the former key, for patterns that were written against that.

@@ -22,7 +22,7 @@ func (r *runner) ownFault() error {
 			return err
 		}
 	}
-	if r.res.Fault == wire.OK || ijon.Declared().Scenarios { // the errors that a simulated machine sees are injected
+	if r.res.Ending == wire.OK || ijon.Declared().Scenarios { // the errors that a simulated machine sees are injected
 		return nil
 	}
 	return crash.Behind(r.res.Text)

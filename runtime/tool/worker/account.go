@@ -71,13 +71,13 @@ func (a *accountant) book(r *runner, made *Attempt, o *wire.Outcome) {
 	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(made.Input)}
 	a.dearest.AddRun(dear)
 	a.due.AddRun(dear)
-	a.dear[dear.Name] = &wire.Outcome{Fault: o.Fault, Key: o.Key, Played: r.executor.Read(made.Input)}
+	a.dear[dear.Name] = &wire.Outcome{Ending: o.Ending, Key: o.Key, Played: r.executor.Read(made.Input)}
 }
 
 // ending says how a run has ended.
 func ending(ran *run.Outcome, o *wire.Outcome) string {
 	switch {
-	case o.Fault != wire.OK:
+	case o.Ending != wire.OK:
 		return wire.FailedWith + o.Key
 	case ran.Withdrawn != nil:
 		return string(ran.Withdrawn.Class) + ": " + ran.Withdrawn.Check

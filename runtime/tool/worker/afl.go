@@ -64,7 +64,7 @@ func (d *aflMode) next() ([]byte, bool) {
 func (d *aflMode) done(_ []byte, o *wire.Outcome) {
 	d.runs++
 	d.area.Fill()
-	if o.Fault != "" {
+	if o.Ending != "" {
 		d.child.Fail(ijon.Event(), o.Text)
 	}
 	if d.runs >= leakRuns && d.runs%weighEvery == 0 && d.gauge.full() {

@@ -61,7 +61,7 @@ func (w *Worker) classify(o *wire.Outcome) {
 			w.sendExample(a, withdrawn, ran.Passed)
 		}
 	}
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		return
 	}
 	w.Counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork)

@@ -41,7 +41,7 @@ func (r *runner) execute(input []byte) {
 func (w *Worker) adviseExecutor(o *wire.Outcome) {
 	request := &w.run.request
 	request.Usual = w.usual.mean
-	if o.Fault == wire.Violated && w.class(o) == "" && w.Config.Which.Settles(o.Text) {
-		counts.Add(&request.Reported, &[]string{o.Oracle})
+	if o.Ending == wire.Violated && w.class(o) == "" && w.Config.Which.Settles(o.Text) {
+		counts.Add(&request.Reported, &[]string{o.Check})
 	}
 }

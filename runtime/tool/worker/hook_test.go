@@ -18,7 +18,7 @@ func TestServeReportsHowARunEnded(t *testing.T) {
 	const file = "target_test.go"
 	for _, c := range []struct {
 		input    string
-		fault    wire.Fault
+		fault    wire.Ending
 		key      string // part of it
 		text     string // part of it
 		timeline []string
@@ -54,14 +54,14 @@ func TestServeReportsHowARunEnded(t *testing.T) {
 		if got == nil {
 			t.Fatalf("%s: the target died\n%s", c.input, p.output.String())
 		}
-		if got.Fault != c.fault || got.Skipped || !strings.Contains(got.Key, c.key) || !strings.Contains(got.Text, c.text) {
-			t.Errorf("%s: %q, key %q, text\n%s", c.input, got.Fault, got.Key, got.Text)
+		if got.Ending != c.fault || got.Skipped || !strings.Contains(got.Key, c.key) || !strings.Contains(got.Text, c.text) {
+			t.Errorf("%s: %q, key %q, text\n%s", c.input, got.Ending, got.Key, got.Text)
 		}
 		if c.timeline != nil && !reflect.DeepEqual(got.Timeline, c.timeline) {
 			t.Errorf("%s: timeline %q, want %q", c.input, got.Timeline, c.timeline)
 		}
 	}
-	if got := p.run("skip"); got == nil || got.Fault != wire.OK || !got.Skipped {
+	if got := p.run("skip"); got == nil || got.Ending != wire.OK || !got.Skipped {
 		t.Errorf("skip: %+v", got)
 	}
 }

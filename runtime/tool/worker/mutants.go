@@ -23,7 +23,7 @@ type mutantCount struct{ visited, differs uint64 }
 // reportMutants reports the run in hand if it is among those to try some mutant with.
 func (w *Worker) reportMutants(o *wire.Outcome) {
 	ran := &w.run.outcome
-	if len(ran.Mutants) == 0 || w.Config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
+	if len(ran.Mutants) == 0 || w.Config.Mutant != 0 || o.Ending != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
 		return
 	}
 	if w.reaches == nil {

@@ -203,7 +203,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:
-		r.res.Fault = wire.Panic
+		r.res.Ending = wire.Panic
 		r.res.Key = "panic " + r.exit.site
 		if site := crash.Culprit(panicReport(r.exit.value, r.exit.stack)); site != "" && site != r.exit.site && oracle == "" {
 			r.res.Former = r.res.Key
@@ -214,7 +214,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 		r.res = *violation(r.outcome.Failure)
 		return
 	case failed:
-		r.res.Fault = wire.Failed
+		r.res.Ending = wire.Failed
 		r.res.Key = "failed " + failSite(r.exit.site, output)
 		r.res.Text = output
 	case skipped:
@@ -248,7 +248,7 @@ func violation(f *run.Failure) *wire.Outcome {
 
 // setViolated names an outcome after the oracle that its run has violated.
 func setViolated(o *wire.Outcome, oracle, state string) {
-	o.Fault, o.Oracle, o.State = wire.Violated, oracle, state
+	o.Ending, o.Check, o.State = wire.Violated, oracle, state
 	o.Key = ijon.ViolationKey(oracle, state)
 	o.Text = titleOf(o.Key) + o.Text
 }

@@ -40,7 +40,7 @@ func TestSearchEndsWithItsFirstFailure(t *testing.T) {
 			t.Fatalf("%+v, %+v\n%s", failures, last, p.output.String())
 		}
 		f := failures[0]
-		if f.Fault != wire.Failed || f.Key != "failed target_test.go:"+line(t, "crashed at once") || !strings.Contains(f.Text, "crashed at once") {
+		if f.Ending != wire.Failed || f.Key != "failed target_test.go:"+line(t, "crashed at once") || !strings.Contains(f.Text, "crashed at once") {
 			t.Errorf("%+v", f)
 		}
 		inputs[i] = f.Input

@@ -145,7 +145,7 @@ func (w *Worker) done(_ []byte, o *wire.Outcome) {
 	w.classify(o)
 	if !a.Again {
 		w.reportMutants(o)
-		if a.Imported && !a.Costly && o.Fault == wire.OK && w.Config.Worker == 0 {
+		if a.Imported && !a.Costly && o.Ending == wire.OK && w.Config.Worker == 0 {
 			w.ReportCovered(a.Input)
 		}
 	}
@@ -155,7 +155,7 @@ func (w *Worker) done(_ []byte, o *wire.Outcome) {
 		w.adviseExecutor(o)
 	}
 	w.driver.Ran(o)
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		w.fail(o)
 	}
 	w.tick()
@@ -263,7 +263,7 @@ func (w *Worker) fail(o *wire.Outcome) {
 	if !repeated {
 		w.keys[o.Key] = true
 		if o.State != "" {
-			w.violated[o.Oracle]++
+			w.violated[o.Check]++
 		}
 		w.Notes.CreditFailure(w.attempt.Causes)
 		w.Notes.Reach(&w.Feedback)
@@ -279,9 +279,9 @@ const maxStatesOfOracle = 16
 
 // tooFine reports whether the oracle has been violated in too many states.
 func (w *Worker) tooFine(o *wire.Outcome) bool {
-	if o.State == "" || w.violated[o.Oracle] < maxStatesOfOracle {
+	if o.State == "" || w.violated[o.Check] < maxStatesOfOracle {
 		return false
 	}
-	w.Notes.Overfine(o.Oracle)
+	w.Notes.Overfine(o.Check)
 	return true
 }

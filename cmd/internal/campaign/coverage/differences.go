@@ -56,7 +56,7 @@ func (v *Coverage) shorten(ctx context.Context, r *process.Runner, bin uint32, r
 	var last wire.Outcome
 	var hit []uint32
 	input = delta.Minimize(input, v.desc.Declared(), runs, func(smaller []byte) bool {
-		if err != nil || repro.Fatal(last.Fault) { // more of these would take long
+		if err != nil || repro.Fatal(last.Ending) { // more of these would take long
 			return false
 		}
 		if last, err = r.Touch(ctx, smaller); last.Touched == nil || !slices.Contains(last.Touched.Bins, bin) {

@@ -30,11 +30,11 @@ func Outcome(state *os.ProcessState, printed string) wire.Outcome {
 		return silent(state, printed)
 	}
 	if crash.OutOfMemory(report) {
-		return wire.Outcome{Fault: wire.Memory, Key: memoryKey(report), Text: Steady(report)}
+		return wire.Outcome{Ending: wire.Memory, Key: memoryKey(report), Text: Steady(report)}
 	}
-	o := wire.Outcome{Fault: wire.Crash, Key: crashKey(report), Text: tidy(report)}
+	o := wire.Outcome{Ending: wire.Crash, Key: crashKey(report), Text: tidy(report)}
 	if m := violation.FindStringSubmatch(report); m != nil {
-		o.Oracle, o.Key = m[1], m[1]
+		o.Check, o.Key = m[1], m[1]
 		if m[3] != "" { // earlier releases took the whole line
 			o.Former = m[1] + m[2] + m[3]
 		}
@@ -57,9 +57,9 @@ func blameCulprit(o *wire.Outcome, what, report string) {
 // silent returns the outcome if the Go runtime printed nothing: after os.Exit or a
 // signal.
 func silent(state *os.ProcessState, printed string) wire.Outcome {
-	o := wire.Outcome{Fault: wire.Exit, Key: state.String()}
+	o := wire.Outcome{Ending: wire.Exit, Key: state.String()}
 	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
-		o.Fault = wire.Crash
+		o.Ending = wire.Crash
 	}
 	o.Text = "the target ended: " + o.Key
 	if printed = strings.TrimSpace(printed); printed != "" {
@@ -123,5 +123,5 @@ func memoryKey(report string) string {
 
 // IsKilled reports whether another program may have ended the process.
 func IsKilled(o wire.Outcome) bool {
-	return o.Fault == wire.Crash && (o.Key == "signal: killed" || o.Key == "signal: terminated")
+	return o.Ending == wire.Crash && (o.Key == "signal: killed" || o.Key == "signal: terminated")
 }

@@ -101,7 +101,7 @@ example.com/m.call(...)
 // and the failure is that of the annotation all the same.
 func TestViolationElsewhere(t *testing.T) {
 	o := Outcome(nil, "panic: ijon: violated: always short (g.go:16:2)\n\ngoroutine 21 [running]:\nexample.com/m.check(0x3)\n\t/m/g.go:16 +0x1d\n")
-	if o.Oracle != "always short" || o.Key != o.Oracle || !strings.HasPrefix(o.Text, "violated: always short (g.go:16:2)\n") {
+	if o.Check != "always short" || o.Key != o.Check || !strings.HasPrefix(o.Text, "violated: always short (g.go:16:2)\n") {
 		t.Errorf("%+v", o)
 	}
 }

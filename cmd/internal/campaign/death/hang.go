@@ -20,7 +20,7 @@ func Hang(timeout time.Duration, printed string) wire.Outcome {
 		stacks = Steady(printed)
 	}
 	text := fmt.Sprintf("the run takes longer than %v; the target's goroutines are:\n%s", timeout, stacks)
-	return wire.Outcome{Fault: wire.Hang, Key: HangKey, Text: text}
+	return wire.Outcome{Ending: wire.Hang, Key: HangKey, Text: text}
 }
 
 // stacksOfRun returns the stack of the run in a dump of all goroutines, or "". The distinct stacks of the

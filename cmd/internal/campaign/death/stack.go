@@ -65,7 +65,7 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 // Settled returns an outcome without anything that differs between equal runs.
 func Settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
-	hasStack := o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text)
+	hasStack := o.Ending == wire.Panic || o.Ending == wire.Violated && routine.MatchString(o.Text)
 	if hasStack && engine.OfRun(o).Servers {
 		o.Text = Steady(o.Text)
 	} else if hasStack {

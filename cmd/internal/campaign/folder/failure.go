@@ -35,14 +35,14 @@ const (
 type Failure struct {
 	Name   string // of its directory: the oracle, and a hash of the key and of any further cause
 	Key    string
-	Oracle string `json:",omitempty"` // that was violated
-	State  string `json:",omitempty"` // of the harness at the end, if it reports one
-	InCopy bool   `json:",omitempty"` // the oracle is an annotation: in plain go test nothing fails
-	Fault  wire.Fault
-	Hits   int // runs that failed, alone in a process
-	Runs   int // all of these runs
-	Size   int // events of the input, or bytes if it has no events
-	Found  int // the same before it was minimized
+	Check  string      `json:"Oracle,omitempty"` // that was violated
+	State  string      `json:",omitempty"`       // of the harness at the end, if it reports one
+	InCopy bool        `json:",omitempty"`       // the oracle is an annotation: in plain go test nothing fails
+	Ending wire.Ending `json:"Fault"`
+	Hits   int         // runs that failed, alone in a process
+	Runs   int         // all of these runs
+	Size   int         // events of the input, or bytes if it has no events
+	Found  int         // the same before it was minimized
 	Events bool
 	Near   lab.Rate // of the inputs like this one, how many fail in the same way
 
@@ -140,7 +140,7 @@ func (f *Failure) Flaky() bool { return f.Hits != f.Runs }
 
 // Shrinks reports whether it makes sense to look for a smaller input. It does not for
 // a hang, because each run takes as long as the timeout.
-func (f *Failure) Shrinks() bool { return f.Hits > 0 && f.Fault != wire.Hang }
+func (f *Failure) Shrinks() bool { return f.Hits > 0 && f.Ending != wire.Hang }
 
 // Unit returns what Size counts.
 func (f *Failure) Unit() string {
@@ -222,7 +222,7 @@ type Symptom struct {
 
 // Outcome returns how the run of a failure has failed.
 func (f *Failure) Outcome() wire.Outcome {
-	return wire.Outcome{Fault: f.Fault, Key: f.Key, Text: f.Text, Facts: f.Facts}
+	return wire.Outcome{Ending: f.Ending, Key: f.Key, Text: f.Text, Facts: f.Facts}
 }
 
 // Tries returns how often to run the input in order to see it fail. The runs of a cluster are costly,
@@ -253,6 +253,6 @@ func (f *Failure) Same() func(wire.Outcome) bool {
 	key, want := f.Key, symptom.WordsOf(f.Key, f.Text)
 	facts := f.Facts
 	return func(o wire.Outcome) bool {
-		return o.FailsWith(key) && facts.StallsLike(o.Facts) && (o.Fault != wire.Violated || want.Like(symptom.WordsOf(key, o.Text)))
+		return o.FailsWith(key) && facts.StallsLike(o.Facts) && (o.Ending != wire.Violated || want.Like(symptom.WordsOf(key, o.Text)))
 	}
 }

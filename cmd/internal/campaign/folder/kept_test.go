@@ -11,7 +11,7 @@ import (
 // keepAndLoad keeps a run with the key "lost" as the example of a class and key, in the campaign "night".
 func keepAndLoad(t *testing.T, class wire.Class, key string) *Failure {
 	t.Helper()
-	run := &Failure{Fault: wire.Violated, Key: "lost", Text: "a write is lost", Input: []byte("X")}
+	run := &Failure{Ending: wire.Violated, Key: "lost", Text: "a write is lost", Input: []byte("X")}
 	if err := (&Folder{Dir: t.TempDir(), Name: "night"}).Keep(run, class, key, oneSlice); err != nil {
 		t.Fatal(err)
 	}

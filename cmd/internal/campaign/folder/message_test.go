@@ -22,7 +22,7 @@ func TestMessages(t *testing.T) {
 	} {
 		const head = "violated: " + key + "\n" + key + ": "
 		f := &Failure{Key: key, Text: head + tt.before}
-		o := wire.Outcome{Fault: wire.Violated, Key: key, Text: head + tt.after}
+		o := wire.Outcome{Ending: wire.Violated, Key: key, Text: head + tt.after}
 		if same, reworded := f.Same()(o), Reworded(key, f.Text, o.Text); same != tt.same || reworded != tt.reworded {
 			t.Errorf("%q, then %q: same %v, reworded %v; want %v, %v", tt.before, tt.after, same, reworded, tt.same, tt.reworded)
 		}
@@ -33,7 +33,7 @@ func TestMessages(t *testing.T) {
 func TestStoredViolation(t *testing.T) {
 	const key, line = "always short", symptom.ViolationPanic + "always short (kv.go:16:2)"
 	stored := &Failure{Key: key, Text: "violated: " + key + "\n" + wire.ExitCheck + ": a: exit 2\n" + line + "\n"}
-	now := wire.Outcome{Fault: wire.Violated, Key: key, Text: "violated: " + key + "\n" + line + "\n\nthe annotations hold: not on a"}
+	now := wire.Outcome{Ending: wire.Violated, Key: key, Text: "violated: " + key + "\n" + line + "\n\nthe annotations hold: not on a"}
 	if got := symptom.FirstLine(key, stored.Text); got != line || !stored.Same()(now) {
 		t.Errorf("the message is %q; the same failure: %v", got, stored.Same()(now))
 	}

@@ -65,7 +65,7 @@ func (f *Folder) Minimum(ctx context.Context, r *process.Runner) (*Minimum, erro
 		if err != nil {
 			return nil, err
 		}
-		if o.Fault != wire.OK || o.Touched == nil {
+		if o.Ending != wire.OK || o.Touched == nil {
 			m.Failed++
 			m.keep(data)
 			continue

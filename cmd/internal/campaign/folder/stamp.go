@@ -41,10 +41,10 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	b := i.BuildFlags(pkgDir)
 	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Unset: i.Unset, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	i.stampChange(s, pkgDir)
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		engine.Expect(s, o)
 	}
-	if o.Fault == wire.Hang {
+	if o.Ending == wire.Hang {
 		s.Limit = i.Timeout
 	}
 	if o.Played == nil {
@@ -56,7 +56,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	if engine.OfScenario(s).Servers { // the number of nodes is a setting
 		s.Machines = o.Played.Machines
 	}
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		engine.Record(s, o.Played)
 		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}

@@ -76,7 +76,7 @@ func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Descript
 	case !rules.Expected(s, v.Outcome), v.Result != rules.Fails:
 		c.Logf("known %s no longer fails as it expects, in %s; it hides nothing", k.Path, plural.Of(v.Tried, "run"))
 		return nil
-	case repro.Fatal(v.Outcome.Fault):
+	case repro.Fatal(v.Outcome.Ending):
 		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)
 	}
 	s, v.Outcome, err = judge.Judge{Harness: h}.Editable(ctx, s, v)
@@ -154,7 +154,7 @@ func (bugs Bugs) StillFail() bool {
 // few runs with r.
 func (bugs Bugs) Explain(ctx context.Context, r *process.Runner, d *wire.Description, o wire.Outcome) (bool, error) {
 	causes := bugs.Causes(o.Key)
-	if len(causes) == 0 || repro.Fatal(o.Fault) {
+	if len(causes) == 0 || repro.Fatal(o.Ending) {
 		return false, nil
 	}
 	a, err := cause.Ascribe(ctx, ctx, r.Harness(d), causes, engine.Parse(o.Input, d), o.Key)

@@ -12,7 +12,7 @@ func TestUnmatchedPatterns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	u.Remove(&wire.Outcome{Fault: wire.Violated, Key: "durability", Text: "violated: durability\na write is lost"})
+	u.Remove(&wire.Outcome{Ending: wire.Violated, Key: "durability", Text: "violated: durability\na write is lost"})
 	u.RemoveCheck("always one leader")
 	if got := u.Texts(); !slices.Equal(got, []string{"misspelt"}) {
 		t.Errorf("%q are left, want only the pattern that matches nothing", got)

@@ -70,7 +70,7 @@ func equalsReplay(t *testing.T, r *Runner, steps []string) *wire.Played {
 	if got.Key != want.Key || got.Hash != want.Hash || got.Played.Hash != want.Played.Hash || got.Played.Digest != want.Played.Digest {
 		t.Errorf("a branch at step %d differs from its replay:\n%s\n%+v\n%+v\n%s", got.Played.Skipped, got.Text, *got.Played, *want.Played, input)
 	}
-	if got.Fault != wire.OK {
+	if got.Ending != wire.OK {
 		t.Errorf("%s\n%s", got.Text, input)
 	}
 	return got.Played

@@ -121,7 +121,7 @@ func Repeat(ctx context.Context, r *Runner, input []byte, key string, n int, tra
 			return all, err
 		}
 		timelines[strings.Join(o.Timeline, "\n")] = true
-		if o.Fault == wire.OK || key != "" && !o.FailsWith(key) {
+		if o.Ending == wire.OK || key != "" && !o.FailsWith(key) {
 			continue
 		}
 		if all.Hits == 0 {

@@ -157,9 +157,9 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 	if o.Played != nil {
 		o.Played.Timeout = r.Timeout
 	}
-	if err == nil && o.Fault != wire.OK {
+	if err == nil && o.Ending != wire.OK {
 		lack := limits.Host().Since(hits)
-		if lack == nil && o.Fault == wire.Hang {
+		if lack == nil && o.Ending == wire.Hang {
 			lack = limits.Host().Throttled(hits, r.Timeout)
 		}
 		if lack != nil {

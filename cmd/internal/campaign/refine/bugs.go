@@ -160,7 +160,7 @@ func (r *Refiner) recall(ctx, limited context.Context, old *folder.Failure, own 
 	if within, err := r.WithinSettings(limited, r.runner, own, []*folder.Failure{old}); len(within) == 0 {
 		return err
 	}
-	f, err := r.Revive(limited, r.runner, old, func(o wire.Outcome) bool { return o.FailsWith(old.Key) && !repro.Fatal(o.Fault) })
+	f, err := r.Revive(limited, r.runner, old, func(o wire.Outcome) bool { return o.FailsWith(old.Key) && !repro.Fatal(o.Ending) })
 	if f == nil {
 		return err
 	}

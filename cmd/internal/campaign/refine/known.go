@@ -17,7 +17,7 @@ var recoveryChecks = []string{wire.ProgressCheck, wire.AnsweredCheck, wire.Durab
 
 // stallsOrSplits reports whether a failure leaves the nodes in a state from which they cannot be expected to recover.
 func stallsOrSplits(o *wire.Outcome) bool {
-	return o.Facts != nil && o.Facts.Stalled || o.Oracle == wire.SameDecisionCheck
+	return o.Facts != nil && o.Facts.Stalled || o.Check == wire.SameDecisionCheck
 }
 
 // goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot,
@@ -27,10 +27,10 @@ func (r *Refiner) goPast(ctx context.Context, known triage.Suspect) error {
 	switch {
 	case err != nil:
 		return err
-	case o.Fault == wire.OK:
+	case o.Ending == wire.OK:
 		isChecked := !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)
 		r.Events <- Examined{HasPassed: known.IsCounted && isChecked}
-	case slices.Contains(recoveryChecks, o.Oracle) && stallsOrSplits(&known.Outcome): // the run stays unfinished
+	case slices.Contains(recoveryChecks, o.Check) && stallsOrSplits(&known.Outcome): // the run stays unfinished
 	case len(r.Known.Causes(o.Key)) == 0 && r.Selects(&o):
 		hidden := triage.AsideOf(wire.Unexamined, "after a known failure, as its effect or as another bug (give -known the message of that one to get a report, or of this one to accept it)", o)
 		hidden.Example.Before = []string{known.Key}

@@ -77,14 +77,14 @@ func (r *Refiner) tryPlain(ctx context.Context, f *folder.Failure) error {
 // mayDependOnClock reports whether a failing run uses the clock, and does not fail with every seed. Trials of
 // plain go test then prove nothing, because all of them happen at about the same time. Nodes have a rule of their own.
 func (r *Refiner) mayDependOnClock(ctx context.Context, f *folder.Failure) (bool, error) {
-	if !r.Description.Draws || f.Fault == wire.Hang { // each run of a hang would cost the timeout
+	if !r.Description.Draws || f.Ending == wire.Hang { // each run of a hang would cost the timeout
 		return false, nil
 	}
 	if s := f.Parsed; s != nil && !engine.OfScenario(s).Servers {
 		return r.nodesUseClock(ctx, s)
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)
-	mayHaveUsed := own.UsedClock || repro.Fatal(own.Fault) // a process that has died cannot report UsedClock
+	mayHaveUsed := own.UsedClock || repro.Fatal(own.Ending) // a process that has died cannot report UsedClock
 	if err != nil || !mayHaveUsed {
 		return false, err
 	}
@@ -115,7 +115,7 @@ func (r *Refiner) nodesUseClock(ctx context.Context, s *scenario.Scenario) (bool
 		if err != nil || o.UsedClock {
 			return true, err
 		}
-		if o.Fault == wire.Hang { // each further run might cost the timeout
+		if o.Ending == wire.Hang { // each further run might cost the timeout
 			break
 		}
 	}
@@ -124,7 +124,7 @@ func (r *Refiner) nodesUseClock(ctx context.Context, s *scenario.Scenario) (bool
 
 // hangTime returns how long a run has to last in order to count as a hang, or 0 if f is not a hang.
 func (r *Refiner) hangTime(f *folder.Failure) time.Duration {
-	if f.Fault == wire.Hang {
+	if f.Ending == wire.Hang {
 		return r.Timeout
 	}
 	return 0
@@ -171,17 +171,17 @@ func shownBy(f *folder.Failure, printed, test string) bool {
 	_, printed, ran := strings.Cut(printed, "=== RUN   "+test+"\n")
 	passed := strings.Contains(printed, "--- PASS: "+test) || strings.Contains(printed, "--- SKIP: "+test)
 	hung := strings.Contains(printed, "panic: test timed out")
-	shouldHang := f.Fault == wire.Hang
+	shouldHang := f.Ending == wire.Hang
 	if !ran || passed || hung != shouldHang {
 		return false
 	}
-	if f.Fault == wire.Panic {
+	if f.Ending == wire.Panic {
 		return strings.Contains(printed, "panic: ")
 	}
 	_, message, _ := strings.Cut(f.Text, "\n") // the first line is the engine's
-	namesCheck := strings.Contains(message, f.Oracle)
+	namesCheck := strings.Contains(message, f.Check)
 	if !namesCheck {
 		return true // there is no name to look for, so any failure of the test counts
 	}
-	return strings.Contains(printed, f.Oracle)
+	return strings.Contains(printed, f.Check)
 }

@@ -116,7 +116,7 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	}
 	w.lab.Same = f.Counting(r.Counts(f)) // shrinking may have changed the message
 	f.Unfinished = f.Unfinished || asFound && f.Shrinks()
-	if f.FirstMessage == "" && f.Fault == wire.Violated && folder.Reworded(f.Key, w.found.Text, f.Text) {
+	if f.FirstMessage == "" && f.Ending == wire.Violated && folder.Reworded(f.Key, w.found.Text, f.Text) {
 		f.FirstMessage = symptom.FirstLine(f.Key, w.found.Text)
 	}
 	if err := r.saveMeanwhile(f); err != nil || !r.studies(f) {
@@ -154,7 +154,7 @@ func (r *Refiner) shrink(ctx context.Context, f refinement) error {
 	var unsaved, unchecked error
 	saved := time.Now()
 	smaller, err := r.runner.Failure(f.ParsedInput(), r.Description).Shrink(ctx, f.lab, shrink.Goal{
-		Fault: f.Fault, Flaky: f.Flaky(), Fixed: f.Set,
+		Ending: f.Ending, Flaky: f.Flaky(), Fixed: f.Set,
 		Admits: func(s *scenario.Scenario) bool {
 			own, err := f.keepsItsWay(s)
 			unchecked = cmp.Or(unchecked, err)
@@ -268,7 +268,7 @@ func (r *Refiner) measure(ctx context.Context, f refinement) error {
 		return nil
 	}
 	var err error
-	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault, r.Kind.Others)
+	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Ending, r.Kind.Others)
 	return err
 }
 
@@ -297,7 +297,7 @@ func Minimize(ctx context.Context, r *process.Runner, f *folder.Failure, d *wire
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := r.Failure(f.ParsedInput(), d).Shrink(ctx, lab.New(ctx, r, f.Same()), shrink.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
+	smaller, err := r.Failure(f.ParsedInput(), d).Shrink(ctx, lab.New(ctx, r, f.Same()), shrink.Goal{Ending: f.Ending, Flaky: f.Flaky(), Progress: shrunk})
 	f.Reword(smaller.Text)
 	return smaller.Data, err
 }

@@ -21,7 +21,7 @@ import (
 // tryVariables records which of the shell's variables a failure needs. A failure that is flaky, or whose runs cost
 // the timeout or all memory, keeps those that the source shows.
 func (r *Refiner) tryVariables(ctx context.Context, f *folder.Failure) error {
-	if len(r.Target.Optional) == 0 || !f.Shrinks() || f.Flaky() || f.Fault == wire.Memory {
+	if len(r.Target.Optional) == 0 || !f.Shrinks() || f.Flaky() || f.Ending == wire.Memory {
 		return nil
 	}
 	x := &removal{Refiner: r, failure: f}

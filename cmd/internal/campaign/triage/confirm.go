@@ -29,7 +29,7 @@ const (
 // confirm runs the suspect again, in a process that has run nothing else, and gives it a failure,
 // or a note that says why it has none. Nothing else decides whether there is a failure.
 func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
-	if s.Pending && s.Fault == wire.Hang && t.found[death.HangKey] {
+	if s.Pending && s.Ending == wire.Hang && t.found[death.HangKey] {
 		return nil
 	}
 	c, err := t.repeat(ctx, t.Runner, *s)
@@ -37,7 +37,7 @@ func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
 		return err
 	}
 	if s.Pending && t.found[c.Key] {
-		return t.release(*s, c.Fault) // one of many that fail like this
+		return t.release(*s, c.Ending) // one of many that fail like this
 	}
 	known, err := t.Known.Explain(ctx, t.Runner, t.Description, c.Outcome)
 	if err != nil {
@@ -49,7 +49,7 @@ func (t *Triage) confirm(ctx context.Context, s *Suspect) error {
 		if known && c.Key == s.Key {
 			s.Aside = new(AsideOf(wire.Known, "with the cause of a known scenario", s.Outcome))
 		}
-		return t.release(*s, c.Fault)
+		return t.release(*s, c.Ending)
 	}
 	if death.IsKilled(c.Outcome) && c.Hits < c.Runs {
 		c.Hits = 0 // whoever ended the search may have ended these runs too
@@ -112,7 +112,7 @@ func (t *Triage) repeat(ctx context.Context, r *process.Runner, s Suspect) (conf
 			r.UpdateMeter()
 		}
 		c.cpu = cpu.SpentOn(task) - before
-		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
+		if o.Ending != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
 			if t.Kind.Costly && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
@@ -137,9 +137,9 @@ func (t *Triage) enough(s *Suspect, c *confirmation) bool {
 		return true
 	case (c.Hits > 0 || c.Runs >= confirmFirst && !s.mayBeHarmless()) && t.tooDear(c):
 		return true // it is a failure, whatever further runs show
-	case s.Fault == wire.Hang && c.Fault == wire.Hang:
+	case s.Ending == wire.Hang && c.Ending == wire.Hang:
 		return true // each run takes as long as the timeout
-	case s.Died && c.Runs == confirmFirst && c.Hits == c.Runs && (!s.Pending || repro.Fatal(c.Fault)):
+	case s.Died && c.Runs == confirmFirst && c.Hits == c.Runs && (!s.Pending || repro.Fatal(c.Ending)):
 		return true // each run costs a process
 	}
 	return false
@@ -157,15 +157,15 @@ func (t *Triage) harmless(s Suspect, c confirmation) (string, error) {
 		return fmt.Sprintf("the input %s does no harm (%s)", corpus.Name(s.Input), s.Key), nil
 	case s.Pending:
 		return fmt.Sprintf("%s, and it does not in %s alone; no failure, the input is %s", s.Key, plural.Of(c.Runs, "run"), file), t.Folder.KeepSuspect(s.Input)
-	case s.Fault == wire.Hang:
+	case s.Ending == wire.Hang:
 		where := ""
 		if frame := death.UserFrame(s.Text); frame != "" {
 			where = "; it was ended in " + frame
 		}
 		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s%s", t.Timeout, file, where), nil
-	case s.Oracle == wire.NodeHangCheck:
+	case s.Check == wire.NodeHangCheck:
 		return fmt.Sprintf("a node was ended in a long loop %s, which ends when its run is alone; no failure, the input is %s", s.State, file), t.Folder.KeepSuspect(s.Input)
-	case s.Fault == wire.Memory:
+	case s.Ending == wire.Memory:
 		return fmt.Sprintf("a worker ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
 	case death.IsKilled(s.Outcome):
 		return fmt.Sprintf("a worker was killed from outside (is memory low?): its run does not end it when it runs alone; no failure, the input is %s", file), nil

@@ -36,7 +36,7 @@ func (t *Triage) keepsEarlier(f *folder.Failure) bool {
 // HasCause reports whether a failure is told from others by its cause. The report of nodes has none, so theirs is
 // sought only if there are failures to tell apart.
 func (t *Triage) HasCause(f *folder.Failure) bool {
-	return (t.Kind.Servers || t.Apart) && f.Shrinks() && !repro.Fatal(f.Fault)
+	return (t.Kind.Servers || t.Apart) && f.Shrinks() && !repro.Fatal(f.Ending)
 }
 
 // Namesakes returns the earlier failures with the key of f: those of the directory, of
@@ -127,7 +127,7 @@ func (t *Triage) name(ctx context.Context, f *folder.Failure) (_ *folder.Failure
 		if again != nil {
 			others = JobsFor(slices.Delete(earlier, i, i+1), f.Input)
 			if !bytes.Equal(old.Input, f.Original) {
-				others = append(others, Suspect{Outcome: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}, FoundIn: f.FoundIn})
+				others = append(others, Suspect{Outcome: wire.Outcome{Ending: f.Ending, Key: f.Key, Input: f.Original}, FoundIn: f.FoundIn})
 			}
 			return again, others, nil
 		}
@@ -210,7 +210,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 func (t *Triage) earlier(ctx context.Context, f *folder.Failure) (*folder.Failure, error) {
 	same := f.Same()
 	for _, old := range slices.Concat(t.Earlier[f.Key], t.Earlier[f.Former]) {
-		if old.Key != f.Key && f.Oracle == "" { // the former key of a panic stands for all callers of a logger
+		if old.Key != f.Key && f.Check == "" { // the former key of a panic stands for all callers of a logger
 			o, err := t.Runner.Run(ctx, old.Input, false)
 			if err != nil {
 				return nil, err
@@ -219,7 +219,7 @@ func (t *Triage) earlier(ctx context.Context, f *folder.Failure) (*folder.Failur
 				continue
 			}
 		}
-		if len(old.Damaged) > 0 || same(wire.Outcome{Fault: f.Fault, Key: f.Key, Text: old.Text}) {
+		if len(old.Damaged) > 0 || same(wire.Outcome{Ending: f.Ending, Key: f.Key, Text: old.Text}) {
 			f.Name, f.Known = old.Name, true
 			return old, nil
 		}

@@ -27,8 +27,8 @@ func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
 		in = engine.Parse([]byte(o.Played.Scenario), t.Description)
 	}
 	f := &folder.Failure{
-		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: in.Data,
-		Setting: t.Folder.Info.Setting, Build: t.Folder.Info.BuildFlags(t.Target.Dir), InCopy: o.Oracle == wire.NodeHangCheck || o.Oracle != "" && annotated(o.Oracle, t.Description),
+		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Check: o.Check, State: o.State, Ending: o.Ending, Text: o.Text, Original: in.Data,
+		Setting: t.Folder.Info.Setting, Build: t.Folder.Info.BuildFlags(t.Target.Dir), InCopy: o.Check == wire.NodeHangCheck || o.Check != "" && annotated(o.Check, t.Description),
 		Facts: o.Facts, Former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if in.Scenario != nil {
@@ -52,7 +52,7 @@ func annotated(oracle string, d *wire.Description) bool {
 // useScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run. The later
 // stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
 func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.Failure, o wire.Outcome) error {
-	if f.Steps && f.Fault != wire.Hang || !t.Kind.Scenarios {
+	if f.Steps && f.Ending != wire.Hang || !t.Kind.Scenarios {
 		return nil
 	}
 	s, read, err := repro.Read(ctx, r, f.Input)
@@ -74,7 +74,7 @@ func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.F
 func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *folder.Failure, others []Suspect, err error) {
 	switch {
 	case t.found[f.Key]: // another suspect had the same key when it ran alone
-		return nil, nil, t.release(s, f.Fault)
+		return nil, nil, t.release(s, f.Ending)
 	case t.keepsEarlier(f):
 		f, others, err = t.name(ctx, f)
 	default:
@@ -88,18 +88,18 @@ func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *f
 	if err != nil {
 		return nil, nil, err
 	}
-	return f, others, t.release(s, f.Fault)
+	return f, others, t.release(s, f.Ending)
 }
 
 // release is what becomes of the input of a process that died, when its
 // failure has been recorded. One that fails without ending its process may
 // have been in the corpus, and another did the killing: it takes its place
 // again.
-func (t *Triage) release(s Suspect, fault wire.Fault) error {
+func (t *Triage) release(s Suspect, ending wire.Ending) error {
 	if !s.Died {
 		return nil
 	}
-	if !repro.Fatal(fault) {
+	if !repro.Fatal(ending) {
 		if err := t.Folder.Restore(s.Input); err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func (t *Triage) Write(f *folder.Failure) error {
 	if err := f.Save(t.Folder.FailuresDir(), t.Description); err != nil {
 		return t.rescue(f, err)
 	}
-	if t.Testdata == "" || f.Committed || f.Fault == wire.Memory { // plain go test would have no limit of memory
+	if t.Testdata == "" || f.Committed || f.Ending == wire.Memory { // plain go test would have no limit of memory
 		return nil
 	}
 	var err error

@@ -64,7 +64,7 @@ func (s Suspect) affords() int {
 }
 
 // mayBeHarmless reports whether the suspect may be no failure if it does not happen again; see [triage.harmless].
-func (s Suspect) mayBeHarmless() bool { return s.Died || s.Pending || s.Oracle == wire.NodeHangCheck }
+func (s Suspect) mayBeHarmless() bool { return s.Died || s.Pending || s.Check == wire.NodeHangCheck }
 
 // Title names a suspect for the progress line. It is "" unless the suspect is a run of this search.
 func (s Suspect) Title() string {

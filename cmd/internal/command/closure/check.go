@@ -43,7 +43,7 @@ func (f *Failure) Error() string { return f.Path + " fails: " + f.Key }
 // fails reports whether a run has failed within the harness's limits. A scenario may exceed those once its triggers
 // come on other machines, and the checks then need not hold.
 func fails(o wire.Outcome) bool {
-	return o.Fault != wire.OK && (o.Played == nil || !o.Played.BeyondLimits)
+	return o.Ending != wire.OK && (o.Played == nil || !o.Played.BeyondLimits)
 }
 
 // DefaultKept is the percentage of its bins that a goal has to keep, unless the user says otherwise. Any edit changes

@@ -127,7 +127,7 @@ func labelsOf(d *wire.Description) map[string]string {
 // hitBy returns the bins that a run has hit. A run that has failed or was refused has none.
 func (all binList) hitBy(o wire.Outcome) map[string]bool {
 	hit := map[string]bool{}
-	if o.Fault == wire.OK && o.Touched != nil {
+	if o.Ending == wire.OK && o.Touched != nil {
 		for _, bin := range o.Touched.Bins {
 			hit[all[bin]] = true
 		}

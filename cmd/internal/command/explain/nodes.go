@@ -34,7 +34,7 @@ func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.
 	limited, stop := context.WithTimeout(budget, shortenTime)
 	defer stop()
 	defer l.SetBudget(budget)
-	goal := shrink.Goal{Fault: failing.Fault, Progress: func(steps int) {
+	goal := shrink.Goal{Ending: failing.Ending, Progress: func(steps int) {
 		if steps <= shortEnough {
 			stop()
 		}

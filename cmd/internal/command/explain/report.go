@@ -112,7 +112,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 		return Unreproduced(budget, in.File)
 	case err != nil:
 		return nil, err
-	case o.Fault == wire.OK:
+	case o.Ending == wire.OK:
 		return nil, ErrPasses
 	}
 	if in.IsScenario() {
@@ -125,7 +125,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 
 // show makes a failing run that of the report.
 func (r *Report) show(o wire.Outcome) {
-	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Oracle, o.Records(), o.Timeline
+	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Check, o.Records(), o.Timeline
 	r.Facts = o.Facts
 }
 
@@ -146,10 +146,10 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 		return seen, unseeded
 	}
 	o, err := in.Trace(ctx, in.Flat)
-	if err != nil && ctx.Err() != nil && unseeded == nil && seen.Fault != wire.OK {
+	if err != nil && ctx.Err() != nil && unseeded == nil && seen.Ending != wire.OK {
 		return seen, nil
 	}
-	isExpected := o.Fault != wire.OK && (!in.IsScenario() || rules.Expected(in.Scenario.Scenario, o))
+	isExpected := o.Ending != wire.OK && (!in.IsScenario() || rules.Expected(in.Scenario.Scenario, o))
 	if err == nil && !isExpected {
 		return o, unseeded
 	}
@@ -166,11 +166,11 @@ func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Ou
 	}
 	continuing := "continuing the run after each " + r.Unit()
 	switch {
-	case failing.Fault == wire.Hang: // each other run would take as long as the timeout
+	case failing.Ending == wire.Hang: // each other run would take as long as the timeout
 	case !r.Engine.Causes && in.Record == 0: // the input has no events
 	case !r.Engine.Causes:
 		add(continuing, func() error { return r.measureEvents(budget, in) })
-	case !r.Engine.Servers && r.Scenario != nil && !repro.Fatal(failing.Fault):
+	case !r.Engine.Servers && r.Scenario != nil && !repro.Fatal(failing.Ending):
 		if !opt.AsWritten {
 			add("shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) })
 		}
@@ -180,10 +180,10 @@ func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Ou
 		if opt.ForPrograms && in.Record > 0 {
 			add(continuing, func() error { return r.measureEvents(budget, in) })
 		}
-	case repro.Fatal(failing.Fault):
+	case repro.Fatal(failing.Ending):
 		add(continuing, func() error { return r.measureSteps(l) })
 	default:
-		if failing.Oracle != wire.ExitCheck { // or else no check has looked at values
+		if failing.Check != wire.ExitCheck { // or else no check has looked at values
 			add("following the values", func() error { return r.follow(budget, in, failing) })
 		}
 		add("looking for the cause", func() error { return r.findCause(l, failing) })

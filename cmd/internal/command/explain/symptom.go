@@ -7,7 +7,7 @@ import (
 
 // Symptom returns how the run has failed.
 func (r *Report) Symptom() symptom.Symptom {
-	return symptom.Of(wire.Outcome{Key: r.Key, Oracle: r.Check, Text: r.Text, Facts: r.Facts})
+	return symptom.Of(wire.Outcome{Key: r.Key, Check: r.Check, Text: r.Text, Facts: r.Facts})
 }
 
 // FailingSource returns the lines around the innermost call of the failure's first stack.

@@ -146,7 +146,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		t.Scenario = string(o.Input)
 	}
 	t.Executed = true
-	if t.Fate, t.Check, t.Text = Caught, cmp.Or(o.Oracle, checkNames[o.Fault], o.Key), quote.Cut(o.Text, mostText); plain {
+	if t.Fate, t.Check, t.Text = Caught, cmp.Or(o.Check, checkNames[o.Ending], o.Key), quote.Cut(o.Text, mostText); plain {
 		t.Fate = CaughtPlainly
 	}
 	return nil
@@ -164,7 +164,7 @@ func actedIn(o *wire.Outcome) []time.Duration {
 }
 
 // checkNames stand for a check if a run fails without one.
-var checkNames = map[wire.Fault]string{wire.Panic: "panic", wire.Crash: "crash", wire.Exit: "exit", wire.Hang: "hang", wire.Memory: "memory"}
+var checkNames = map[wire.Ending]string{wire.Panic: "panic", wire.Crash: "crash", wire.Exit: "exit", wire.Hang: "hang", wire.Memory: "memory"}
 
 // play makes a run, and reports whether it fails in a way that is not known.
 func (t *trial) play(ctx context.Context, r *process.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
@@ -181,7 +181,7 @@ func (t *trial) play(ctx context.Context, r *process.Runner, input []byte) (o wi
 
 // noteUnrelated keeps a failure that has needed no mutant, unless its key is known.
 func (t *trial) noteUnrelated(o *wire.Outcome, in repro.Input) {
-	if o.Fault == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
+	if o.Ending == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
 		return
 	}
 	f := Failure{Key: o.Key, Func: t.Func}

@@ -11,7 +11,7 @@ import (
 func TestMeasureReportsEachFailureOnce(t *testing.T) {
 	run := func(input []byte) (o wire.Outcome, _ error) {
 		if key, fails := strings.CutPrefix(string(input), "fails "); fails {
-			o.Fault, o.Key = wire.Hang, key
+			o.Ending, o.Key = wire.Hang, key
 		}
 		return o, nil
 	}

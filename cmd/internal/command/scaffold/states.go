@@ -97,7 +97,7 @@ func Try(ctx context.Context, t *target.Target, candidates []suggest.Suggestion,
 		if err != nil {
 			return err
 		}
-		if calm.Fault != wire.OK {
+		if calm.Ending != wire.OK {
 			return errors.New("a run without faults fails (ijongo replay of the package shows it)")
 		}
 		if why := Examine(calm.Played).Unformed; why != "" {

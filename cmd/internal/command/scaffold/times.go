@@ -142,7 +142,7 @@ func (t *Times) Measure(run func(input []byte) (wire.Outcome, error), machines [
 		if trial == nil {
 			continue
 		}
-		if trial.Fault == wire.OK {
+		if trial.Ending == wire.OK {
 			t.Recovery = max(t.Recovery, Recovery(trial.Records()))
 		}
 		report(*trial)
@@ -152,7 +152,7 @@ func (t *Times) Measure(run func(input []byte) (wire.Outcome, error), machines [
 		switch o, err := run(input); {
 		case err != nil:
 			return nil, err
-		case o.Fault == wire.OK:
+		case o.Ending == wire.OK:
 			took := Recovery(o.Records())
 			t.Recovery, random = max(t.Recovery, took), append(random, took)
 		case !seen[o.Key]:
@@ -202,7 +202,7 @@ var upkeep = regexp.MustCompile(`(?i)compact|snapshot|checkpoint|\b(flush|rotat|
 // What a workload causes for the first time, such as a full log, is no part of the start.
 func MeasureStartup(run func(input []byte) (wire.Outcome, error), calm wire.Outcome) (time.Duration, error) {
 	o, err := run([]byte(idle))
-	if err != nil || o.Fault != wire.OK { // a check may need more operations
+	if err != nil || o.Ending != wire.OK { // a check may need more operations
 		return Startup(calm.Records()), err
 	}
 	return min(Startup(calm.Records()), Startup(o.Records())), nil

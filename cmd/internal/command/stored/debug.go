@@ -31,7 +31,7 @@ func (in *Input) Debug(ctx context.Context, stop wire.Stop, stopped func(wire.St
 	})
 	switch {
 	case err != nil:
-	case o.Played == nil || o.Played.Hash == 0 && o.Fault == wire.Failed:
+	case o.Played == nil || o.Played.Hash == 0 && o.Ending == wire.Failed:
 		err = in.errorf("-debug %s: %s", stop.Machine, strings.TrimSpace(o.Text))
 	case !came:
 		err = in.errorf("-debug %s: the machine does not run from then on (name an earlier time; the timeline has them)", stop.Machine)
@@ -45,11 +45,11 @@ func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, 
 	if err == nil {
 		err = in.debuggable(o, stop)
 	}
-	if err != nil || o.Fault != wire.OK || !in.IsScenario() {
+	if err != nil || o.Ending != wire.OK || !in.IsScenario() {
 		return o, err
 	}
 	v, err := in.JudgeScenario(ctx, 0)
-	if err != nil || v.Outcome.Fault == wire.OK || v.Outcome.Played == nil {
+	if err != nil || v.Outcome.Ending == wire.OK || v.Outcome.Played == nil {
 		return o, err
 	}
 	in.Target.Logf("the scenario fails with seed %d", v.Seed)

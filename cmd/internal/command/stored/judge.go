@@ -181,7 +181,7 @@ func (in *Input) Redraw(ctx context.Context) error {
 		return nil
 	}
 	defer in.runner.Fresh() // the caller's run must not depend on these
-	if own, err := in.Run(ctx, in.Flat.Data, false); err != nil || own.Fault != wire.OK {
+	if own, err := in.Run(ctx, in.Flat.Data, false); err != nil || own.Ending != wire.OK {
 		return err
 	}
 	o, err := judge.Judge{Harness: in.Harness}.Redraw(ctx, in.Flat, saved.Matches)

@@ -131,7 +131,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source, tags stri
 	} else if err != nil {
 		return err
 	}
-	if f.Fault == wire.OK { // a run that was kept for its cost has a key, but no failure to expect
+	if f.Ending == wire.OK { // a run that was kept for its cost has a key, but no failure to expect
 		f.Key = ""
 	}
 	in.Recorded = *f
@@ -185,7 +185,7 @@ func (in *Input) Convert(ctx context.Context, input []byte) (*scenario.Scenario,
 		}
 	}
 	s, o, err := in.Target.Info.Scenario(ctx, in.runner, in.Target.Package.Dir, input)
-	if err == nil && o.Fault == wire.OK {
+	if err == nil && o.Ending == wire.OK {
 		s.Expect = in.Recorded.Key
 	}
 	return s, o, err

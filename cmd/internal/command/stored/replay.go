@@ -39,7 +39,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		return nil, err
 	}
 	o, err := in.Trace(ctx, in.Flat)
-	for left := in.tries() - 1; left > 0 && n == 1 && err == nil && o.Fault == wire.OK; left-- {
+	for left := in.tries() - 1; left > 0 && n == 1 && err == nil && o.Ending == wire.OK; left-- {
 		o, err = in.Trace(ctx, in.Flat)
 	}
 	if err != nil {
@@ -55,12 +55,12 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 			return nil, err
 		}
 		r.Repeated = &all
-		if o.Fault == wire.OK && all.Hits > 0 {
+		if o.Ending == wire.OK && all.Hits > 0 {
 			r.Outcome = all.First
 		}
 	}
 	_, _, inTestdata := judge.Owner(filepath.Dir(in.Path))
-	if r.Fault == wire.OK && (in.IsScenario() || in.Engine.Servers && (in.InFailure || inTestdata)) {
+	if r.Ending == wire.OK && (in.IsScenario() || in.Engine.Servers && (in.InFailure || inTestdata)) {
 		judged, err := in.replayPassed(ctx, seeds, timeline)
 		if err == nil {
 			judged.Repeated = r.Repeated
@@ -113,7 +113,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 	}
 	r := &Replay{Outcome: v.Outcome, Verdict: v}
 	hasValues := symptom.Of(r.Outcome).Annotation // only a run with a timeline records those of an annotation
-	if !timeline && !hasValues || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
+	if !timeline && !hasValues || r.Ending == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
 	traced, err := in.Trace(ctx, engine.Parse(r.Input, in.Description))

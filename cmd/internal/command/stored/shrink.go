@@ -61,7 +61,7 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 	}
 	in.Target.Logf("shrinking %s, which fails in %d of %d runs", quote.Line(all.First.Key), all.Hits, flakyRuns)
 	runs := 0 // that have failed
-	f := &folder.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Flat.Data}
+	f := &folder.Failure{Key: all.First.Key, Ending: all.First.Ending, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Flat.Data}
 	smaller, err := refine.Minimize(ctx, in.runner, f, in.Description, func(size int) {
 		if runs++; w.Status != nil {
 			w.Status(shrink.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
@@ -110,9 +110,9 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (shrink.Result, 
 	if o.Played != nil && in.Engine.Servers {
 		s.Machines = o.Played.Machines
 	}
-	same := (&folder.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Facts: o.Facts}).Same()
+	same := (&folder.Failure{Key: o.Key, Ending: o.Ending, Text: o.Text, Facts: o.Facts}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
-	goal := shrink.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
+	goal := shrink.Goal{Ending: o.Ending, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
 		goal.Better = func(r shrink.Result) { w.Better(stamped(r)) }
 	}
@@ -130,7 +130,7 @@ func (in *Input) ended(ctx context.Context, o wire.Outcome, text string, err err
 		in.Target.Logf("interrupted; the result is the best so far")
 		err = nil
 	}
-	if o.Fault == wire.Violated && folder.Reworded(o.Key, o.Text, text) {
+	if o.Ending == wire.Violated && folder.Reworded(o.Key, o.Text, text) {
 		in.Target.Logf("the message has changed from %q to %q", symptom.FirstLine(o.Key, o.Text), symptom.FirstLine(o.Key, text))
 	}
 	return err

@@ -59,7 +59,7 @@ func (c *Cause) foreignIn(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Sc
 		case err != nil:
 			return nil, err
 		case other == nil:
-		case other.outcome.Fault == wire.OK:
+		case other.outcome.Ending == wire.OK:
 			c.allow(other.whole)
 			code = unusual(causes, code)
 		case other.outcome.FailsWith(r.outcome.Key): // it fails without the rest of the code

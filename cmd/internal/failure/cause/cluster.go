@@ -200,7 +200,7 @@ func (ofClusters) detail(l *lab.Lab, c *Cause) error {
 		if err != nil {
 			return err
 		}
-		if r != nil && r.outcome.Fault == wire.OK {
+		if r != nil && r.outcome.Ending == wire.OK {
 			c.passing = append(c.passing, r.Run)
 		}
 	}

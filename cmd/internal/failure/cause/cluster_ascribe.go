@@ -59,7 +59,7 @@ func (c *Cause) claim(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenar
 // its rare traits. A census that has changed the run so that it passes says nothing on traits.
 func (c *Cause) fits(r *run) bool {
 	return c.general() && !c.unlike(r) && hasSettings(r.scenario, c.Settings) && c.madeIn(r) &&
-		(len(c.Traits) == 0 || r.outcome.Fault == wire.OK || most(c.Traits, r.has))
+		(len(c.Traits) == 0 || r.outcome.Ending == wire.OK || most(c.Traits, r.has))
 }
 
 func (c *Cause) madeIn(r *run) bool {

@@ -256,7 +256,7 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates
 		case fails:
 			m.Failing = append(m.Failing, s)
 			m.latest = max(m.latest, lastWait(o.Played, len(m.scenario.Steps)))
-		case o.Fault != wire.OK:
+		case o.Ending != wire.OK:
 			m.others[o.Key]++
 		case o.Played != nil && o.Played.Missed != nil:
 			m.passing[byAll] = append(m.passing[byAll], s)
@@ -268,7 +268,7 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates
 			m.changed = repro.ChangedSettings(o.Played)
 		}
 		t.own.Add(fails)
-		t.any.Add(o.Fault != wire.OK)
+		t.any.Add(o.Ending != wire.OK)
 	}
 	return t
 }

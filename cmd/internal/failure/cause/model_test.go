@@ -102,7 +102,7 @@ func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, erro
 	for _, b := range m.bugs {
 		if key, log := b(s, deeds); key != "" {
 			o.Key, o.Text, _ = strings.Cut(key, ": ")
-			if o.Fault = wire.Violated; log != "" {
+			if o.Ending = wire.Violated; log != "" {
 				p.Records = append(p.Records, wire.Record{At: now + time.Millisecond, Kind: wire.Logged, Machine: "a", Name: log, Text: log})
 			}
 			break
@@ -130,7 +130,7 @@ func failing(t *testing.T, h repro.Harness, steps string) (*scenario.Scenario, s
 	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
 	for ; err == nil && s.Seed < 1000; s.Seed++ {
 		var o wire.Outcome
-		if o, err = h.Run(t.Context(), s.Format(), false); o.Fault != wire.OK {
+		if o, err = h.Run(t.Context(), s.Format(), false); o.Ending != wire.OK {
 			return s, o.Key
 		}
 	}

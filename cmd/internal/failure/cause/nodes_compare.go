@@ -81,7 +81,7 @@ func (c *Cause) sounds(r *run) bool {
 	if maps.Equal(first, words.Stems()) {
 		return true
 	}
-	isStrict := (c.hasFewTraits() || r.outcome.Fault == wire.Panic) && !slices.Contains(quotingChecks, r.outcome.Oracle)
+	isStrict := (c.hasFewTraits() || r.outcome.Ending == wire.Panic) && !slices.Contains(quotingChecks, r.outcome.Check)
 	varies := slices.ContainsFunc(c.failing, func(own *run) bool { return !maps.Equal(own.words().Stems(), first) })
 	return (!isStrict || varies) && slices.ContainsFunc(c.failing, func(own *run) bool { return own.words().Like(words) })
 }

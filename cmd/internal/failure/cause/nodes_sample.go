@@ -65,7 +65,7 @@ func SampleNodes(l *lab.Lab, s *scenario.Scenario) *Sample {
 			return false
 		case l.Same(o):
 			sample.failing = append(sample.failing, &run{outcome: o, scenario: v})
-		case o.Fault == wire.OK && len(o.Played.Excused) == 0:
+		case o.Ending == wire.OK && len(o.Played.Excused) == 0:
 			passing = append(passing, o.Played)
 		}
 		tasks += o.Played.Tasks

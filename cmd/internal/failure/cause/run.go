@@ -45,7 +45,7 @@ func census(l *lab.Lab, s *scenario.Scenario) (*run, error) {
 	}
 	c := &run{Run: trait.Of(o), outcome: o, scenario: s}
 	c.whole = c.Run
-	if end := time.Duration(o.Played.Digest.Length); o.Fault != wire.OK {
+	if end := time.Duration(o.Played.Digest.Length); o.Ending != wire.OK {
 		c.Traits = maps.Clone(c.Traits)
 		maps.DeleteFunc(c.Traits, func(_ trait.Trait, s trait.Sighting) bool { return s.At > end-lastMoments })
 	}

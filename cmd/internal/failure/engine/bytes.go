@@ -33,7 +33,7 @@ func (f Failure) traceBytes(ctx context.Context) (wire.Outcome, error) {
 // finds the longest prefix that the target survives, which has n events, and lets substitute give o a timeline from
 // that run.
 func (f Failure) complete(ctx context.Context, o wire.Outcome, substitute func(o *wire.Outcome, survived wire.Outcome, n int)) (_ wire.Outcome, err error) {
-	if !repro.Fatal(o.Fault) || f.Record == 0 {
+	if !repro.Fatal(o.Ending) || f.Record == 0 {
 		return o, nil
 	}
 	survived := o
@@ -43,10 +43,10 @@ func (f Failure) complete(ctx context.Context, o wire.Outcome, substitute func(o
 		}
 		var p wire.Outcome
 		p, err = f.Run(ctx, f.Prefix(f.in, n+1), true)
-		if err == nil && !repro.Fatal(p.Fault) {
+		if err == nil && !repro.Fatal(p.Ending) {
 			survived = p
 		}
-		return repro.Fatal(p.Fault)
+		return repro.Fatal(p.Ending)
 	})
 	substitute(&o, survived, n)
 	o.Events = uint32(n)

@@ -42,10 +42,10 @@ func Convert(ctx context.Context, r repro.Runner, input []byte) (s *scenario.Sce
 		return nil, o, cmp.Or(err, errors.New("the input has no scenario, since the harness does not work with it (ijongo replay says why)"))
 	}
 	o, err = r.Run(ctx, s.Format(), false)
-	if o.Played != nil && (o.Fault != wire.OK || OfScenario(s).Converts) { // the hash marks it as drawn; see rules.Drawn
+	if o.Played != nil && (o.Ending != wire.OK || OfScenario(s).Converts) { // the hash marks it as drawn; see rules.Drawn
 		s.Run = o.Played.Hash
 	}
-	if o.Played != nil && o.Fault != wire.OK {
+	if o.Played != nil && o.Ending != wire.OK {
 		s.Expect = o.Key
 	}
 	return s, o, err

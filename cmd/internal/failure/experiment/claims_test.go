@@ -21,7 +21,7 @@ func diagnoseWithin(t *testing.T, m model, steps string, budget int) *Diagnosis 
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	l := lab.New(ctx, m, func(o wire.Outcome) bool { return o.Fault == wire.Violated })
+	l := lab.New(ctx, m, func(o wire.Outcome) bool { return o.Ending == wire.Violated })
 	l.Progress = func(_ string, runs int) {
 		if runs == budget {
 			stop()

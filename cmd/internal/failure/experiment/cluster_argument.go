@@ -25,7 +25,7 @@ func (q *inquiry) argument(step int) *Cause {
 	var passing []variant
 	for _, arg := range q.ownArguments(step) {
 		v := q.unchanged().edited(step, func(s *scenario.Step) { s.Args = s.Args.Without(arg.Name) })
-		if o := q.lab.One(v.inLab()); o.Fault == wire.OK && o.Played != nil && q.callsAlike(o.Played) {
+		if o := q.lab.One(v.inLab()); o.Ending == wire.OK && o.Played != nil && q.callsAlike(o.Played) {
 			needed, passing = append(needed, scenario.Choice{Name: arg.Name, Value: arg.Value}), append(passing, v)
 			instead = append(instead, valueIn(o.Played.Args[step], arg.Name))
 		}

@@ -122,7 +122,7 @@ func (p probe) failsWithout(rival wire.Point, delay variant, from, ends time.Dur
 	if p.failsOnce(delay) {
 		return true, false
 	}
-	passes = p.lab.One(delay.inLab()).Fault == wire.OK
+	passes = p.lab.One(delay.inLab()).Ending == wire.OK
 	delay.SaltAt = ends // with earlier salt, another goroutine could have that number
 	return p.tries > 1 && p.fails(delay), passes
 }

@@ -54,7 +54,7 @@ func (q *inquiry) furtherTwins() []twins {
 func (q *inquiry) compare(t twins) {
 	q.lab.Doing = "comparing failing and passing runs"
 	failing, first := q.censuses(t.step, []variant{t.failing}, q.lab.Same)
-	passing, _ := q.censuses(t.step, t.passing, func(o wire.Outcome) bool { return o.Fault == wire.OK })
+	passing, _ := q.censuses(t.step, t.passing, func(o wire.Outcome) bool { return o.Ending == wire.OK })
 	if q.lab.Err() != nil || len(failing) == 0 || len(passing) == 0 && q.Sample.Passing > 0 {
 		return
 	}

@@ -25,7 +25,7 @@ type trail struct {
 func (q *inquiry) trail(v variant) trail {
 	v.Trail = true
 	if o := q.lab.One(v.inLab()); o.Played != nil {
-		return trail{o.Played, q.lab.Same(o), o.Oracle == wire.ExitCheck, symptom.Of(o).Facts}
+		return trail{o.Played, q.lab.Same(o), o.Check == wire.ExitCheck, symptom.Of(o).Facts}
 	}
 	return trail{Played: new(wire.Played)}
 }

@@ -83,12 +83,12 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		harms := (step.Verb == scenario.Kill && !m.cut || step.Verb == scenario.PowerCut && (m.cut || m.either)) && m.window[0] <= after && after <= m.window[1] ||
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
 		if harms && (!m.lucky || x.Salt == 0) {
-			o.Fault = wire.Violated
+			o.Ending = wire.Violated
 		}
 		if step.Verb == scenario.Kill && m.other > 0 && after == m.other {
-			o.Fault = wire.Panic
+			o.Ending = wire.Panic
 		}
-		if o.Fault != wire.OK && !m.late {
+		if o.Ending != wire.OK && !m.late {
 			break
 		}
 	}
@@ -101,7 +101,7 @@ func diagnose(ctx context.Context, t *testing.T, m model, steps string) *Diagnos
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Diagnose(lab.New(ctx, m, func(o wire.Outcome) bool { return o.Fault != wire.OK }), s, CausesOnly)
+	d, err := Diagnose(lab.New(ctx, m, func(o wire.Outcome) bool { return o.Ending != wire.OK }), s, CausesOnly)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -187,7 +187,7 @@ func TestTwinThatFailsOtherwise(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	same := func(o wire.Outcome) bool { return o.Fault == wire.Violated }
+	same := func(o wire.Outcome) bool { return o.Ending == wire.Violated }
 	d, err := Diagnose(lab.New(t.Context(), model{window: [2]int{6, 8}, other: 5}, same), s, CausesOnly)
 	if err != nil || len(d.Causes) != 1 || !strings.Contains(d.Causes[0].Change, "4 of those fail in another way") {
 		t.Errorf("got %+v, %v", d.Causes, err)

@@ -123,7 +123,7 @@ func (p probe) fails(v variant) bool {
 
 // isHarmless reports whether a variant has no failure at all. A variant that lacks this failure may have another.
 func (p probe) isHarmless(v variant) bool {
-	return !p.fails(v) && p.lab.One(v.salted(p.step, 0).inLab()).Fault == wire.OK
+	return !p.fails(v) && p.lab.One(v.salted(p.step, 0).inLab()).Ending == wire.OK
 }
 
 // twins are variants that differ in one thing.
@@ -161,7 +161,7 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 			c.Confirmed = false // the delay only leads to the state at which another fault strikes
 		}
 		for _, o := range outcomes {
-			if o.Fault != wire.OK {
+			if o.Ending != wire.OK {
 				otherwise++
 			} else if v.Point != 0 && len(o.Played.Acted) <= c.Step { // it has passed because its point never came
 				c.Confirmed = false

@@ -82,7 +82,7 @@ func TestHunchNeedsNoCheck(t *testing.T) {
 
 func TestFailureInOtherWords(t *testing.T) {
 	violation := func(check, state string) wire.Outcome {
-		return wire.Outcome{Fault: wire.Violated, Oracle: check, Key: ijon.ViolationKey(check, state), Facts: &wire.Facts{Forbidden: state[:1]}}
+		return wire.Outcome{Ending: wire.Violated, Check: check, Key: ijon.ViolationKey(check, state), Facts: &wire.Facts{Forbidden: state[:1]}}
 	}
 	for _, test := range []struct {
 		before, now wire.Outcome
@@ -94,7 +94,7 @@ func TestFailureInOtherWords(t *testing.T) {
 		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "! broken"), rules.Fails},
 		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "? torn"), rules.FailsOtherwise},
 		{violation(wire.AgreeCheck, "leader"), violation(wire.AgreeCheck, "members"), rules.FailsOtherwise},
-		{wire.Outcome{Fault: wire.Panic, Key: "panic m.f (a.go:1)"}, wire.Outcome{Fault: wire.Panic, Key: "panic m.g (b.go:2)"}, rules.Fails},
+		{wire.Outcome{Ending: wire.Panic, Key: "panic m.f (a.go:1)"}, wire.Outcome{Ending: wire.Panic, Key: "panic m.g (b.go:2)"}, rules.Fails},
 	} {
 		s := parse("ijongo scenario 1")
 		engine.Expect(s, test.before)

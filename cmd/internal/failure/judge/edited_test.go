@@ -51,7 +51,7 @@ func findBug(t *testing.T, h repro.Harness, bug string) *scenario.Scenario {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if found.Fault != wire.OK {
+			if found.Ending != wire.OK {
 				return shrunkFrom(t, h, found)
 			}
 		}

@@ -142,7 +142,7 @@ func (in Input) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error)
 			return nil, err
 		}
 		v.Count(o)
-		if o.FailsWith(in.Key) || in.AnyKey && o.Fault != wire.OK { // a mutation with another key has found another bug
+		if o.FailsWith(in.Key) || in.AnyKey && o.Ending != wire.OK { // a mutation with another key has found another bug
 			v.Result, v.Outcome = rules.Fails, o
 			break
 		}

@@ -21,9 +21,9 @@ func (j Judge) Redraw(ctx context.Context, in repro.Input, expected func(wire.Ou
 		switch {
 		case err != nil:
 			return nil, err
-		case o.Fault != wire.OK && expected(o):
+		case o.Ending != wire.OK && expected(o):
 			return &o, nil
-		case o.Fault == wire.Hang: // each further run might cost the timeout
+		case o.Ending == wire.Hang: // each further run might cost the timeout
 			return nil, nil
 		}
 	}

@@ -26,7 +26,7 @@ func (evenSeeds) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.
 			case s.Seed == 13:
 				err = errBroken
 			case s.Seed%2 == 0:
-				o.Fault = wire.Violated
+				o.Ending = wire.Violated
 			}
 			return yield(o, errors.Join(err, ctx.Err()))
 		})
@@ -34,7 +34,7 @@ func (evenSeeds) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.
 }
 
 func newLab(ctx context.Context) *Lab {
-	return New(ctx, evenSeeds{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	return New(ctx, evenSeeds{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 }
 
 func TestEqualRunsAreMadeOnce(t *testing.T) {

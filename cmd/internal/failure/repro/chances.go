@@ -95,7 +95,7 @@ func (h Harness) Spare(ctx context.Context, input Input, key string) (same, othe
 			return 0, 0, err
 		case o.FailsWith(key):
 			same++
-		case o.Fault != wire.OK:
+		case o.Ending != wire.OK:
 			other++
 		}
 	}

@@ -34,7 +34,7 @@ func Departure(s *scenario.Scenario, o wire.Outcome) string {
 	const same, most = "the binary and the steps are the recorded ones, but ", 5
 	var differs, otherwise string
 	switch p := o.Played; {
-	case s.Run != 0 && (p.Hash != s.Run || o.Fault == wire.OK):
+	case s.Run != 0 && (p.Hash != s.Run || o.Ending == wire.OK):
 		differs = same + "the run is another"
 		otherwise = ", and nothing is known to have left the simulation: that is a fault of ijongo, not of your code," +
 			" unless the recorded run has read a file that this host lacks (please report it with this file)"

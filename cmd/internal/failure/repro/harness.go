@@ -58,7 +58,7 @@ func AskOne(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outco
 }
 
 // Fatal reports whether a run with the fault f ends the process.
-func Fatal(f wire.Fault) bool {
+func Fatal(f wire.Ending) bool {
 	return f == wire.Crash || f == wire.Exit || f == wire.Hang || f == wire.Memory
 }
 

@@ -32,13 +32,13 @@ func (h Harness) Random(ctx context.Context, n int) iter.Seq2[wire.Outcome, erro
 
 // MutantRate measures how many of n mutants of a byte input fail with key, so that a fix can be judged later.
 // fault is the fault with which the input itself fails.
-func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault wire.Fault, n int) (lab.Rate, error) {
-	if Fatal(fault) { // each costs a process
+func (h Harness) MutantRate(ctx context.Context, input []byte, key string, ending wire.Ending, n int) (lab.Rate, error) {
+	if Fatal(ending) { // each costs a process
 		n /= 10
 	}
 	return count(func(yield func(wire.Outcome, error) bool) {
 		for o, err := range h.Similar(ctx, Input{Data: input}, n) {
-			if o.Fault == wire.Hang || !yield(o, err) { // after a hang, others may take as long
+			if o.Ending == wire.Hang || !yield(o, err) { // after a hang, others may take as long
 				return
 			}
 		}

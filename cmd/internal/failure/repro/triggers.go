@@ -67,7 +67,7 @@ func (h Harness) TestTriggers(ctx context.Context, s *scenario.Scenario, key str
 // playAll runs the scenarios, and returns how many fail with the given key. It stops at the first run that hangs.
 func (h Harness) playAll(ctx context.Context, all []*scenario.Scenario, key string) (rate lab.Rate, runs []*wire.Played, err error) {
 	for o, err := range h.Series(ctx, len(all), func(i int) []byte { return all[i].Format() }) {
-		if err != nil || o.Fault == wire.Hang {
+		if err != nil || o.Ending == wire.Hang {
 			return rate, runs, err
 		}
 		runs = append(runs, o.Played)

@@ -19,7 +19,7 @@ func (l *loop) bytes() error {
 	l.lab.Doing = "leaving out parts"
 	remove := func() { l.removeBytes(l.roundRuns()) }
 	steady := func() {
-		if canVary(l.Declared()) && !repro.Fatal(l.Fault) {
+		if canVary(l.Declared()) && !repro.Fatal(l.Ending) {
 			l.run(func() { l.removeBytes(roughRuns) }, l.varyEvents)
 		}
 		l.run(remove, l.checkSteady)

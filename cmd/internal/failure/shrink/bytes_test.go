@@ -28,7 +28,7 @@ func (l lottery) chance(input []byte) float64 {
 
 func (l lottery) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
 	if l.random.Float64() < l.chance(input) {
-		o.Fault = wire.Failed
+		o.Ending = wire.Failed
 	}
 	return o, nil
 }
@@ -50,7 +50,7 @@ func TestShrinkingKeepsRate(t *testing.T) {
 		}
 		for seed := range uint64(10) {
 			target := lottery{random: rand.New(rand.NewPCG(seed, 0)), each: c.each}
-			l := lab.New(t.Context(), target, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+			l := lab.New(t.Context(), target, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 			got, err := Bytes(t.Context(), repro.Harness{Runner: target, Description: new(wire.Description)}, l, input, Goal{Flaky: c.flaky})
 			if err != nil {
 				t.Fatal(err)

@@ -41,7 +41,7 @@ func (l *loop) varyEvents() {
 
 		input := variant(random, current, layout)
 		o, fails := l.play(input)
-		if repro.Fatal(o.Fault) {
+		if repro.Fatal(o.Ending) {
 			return
 		}
 		if !fails {

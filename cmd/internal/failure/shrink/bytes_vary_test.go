@@ -21,7 +21,7 @@ func (ticker) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ er
 		ticks += []int{1 + int(event[1]%4), 20}[event[0]%2]
 	}
 	if ticks >= 20 {
-		o.Fault = wire.Failed
+		o.Ending = wire.Failed
 	}
 	return o, nil
 }
@@ -30,7 +30,7 @@ func (ticker) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ er
 func TestShrinkingVariesEvents(t *testing.T) {
 	for weight, want := range map[int]int{-1: 5, 1: 1} {
 		d := &wire.Description{Layout: wire.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}, {Name: "jump", Weight: weight}}}}
-		l := lab.New(t.Context(), ticker{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+		l := lab.New(t.Context(), ticker{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 		got, err := Bytes(t.Context(), repro.Harness{Runner: ticker{}, Description: d}, l, bytes.Repeat([]byte{0, 0}, 20), Goal{})
 		if err != nil || len(got.Data) != 2*want {
 			t.Errorf("jump has the weight %d: got %v, %v; want %d events", weight, got.Data, err, want)

@@ -27,7 +27,7 @@ func (c *convalescent) run(s *scenario.Scenario, recovery time.Duration) wire.Ou
 		return false
 	}).run(s)
 	if needs > recovery {
-		o.Fault, o.Key = wire.Violated, "lost"
+		o.Ending, o.Key = wire.Violated, "lost"
 	}
 	o.Played.Recovering = min(needs, recovery)
 	o.Played.Digest.Turns = uint64(o.Played.Recovering / time.Second)
@@ -49,8 +49,8 @@ func (c *convalescent) Ask(ctx context.Context, requests iter.Seq[wire.Request])
 func TestASlowRecoveryIsNoResult(t *testing.T) {
 	c, s := new(convalescent), drawn("after 80ms: pause b for 1s", "after 80ms: kill a for 1s")
 	got, err := Cluster(t.Context(), new(model).harness(), lab.New(t.Context(), c, func(o wire.Outcome) bool { return o.FailsWith("lost") }), s.Clone(), Goal{Lanes: 2, Better: func(r Result) {
-		if c.run(r.Scenario, time.Hour).Fault == wire.OK {
-			t.Errorf("this result passes:\n%s", r.Input)
+		if c.run(r.Scenario, time.Hour).Ending == wire.OK {
+			t.Errorf("this result passes:\n%s", r.Data)
 		}
 	}})
 	if err != nil || len(got.Scenario.Steps) != 2 || got.Scenario.Fails != RateSeeds || c.waitedOut > RateSeeds+5 {

@@ -263,7 +263,7 @@ func TestShrinkThinsOperations(t *testing.T) {
 func TestShrinkStopsAtAnyTime(t *testing.T) {
 	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(3) == 0 })
 	s := drawn("after 2s: pause a for 1ms", "after 80ms: powercut a for 1s")
-	for m.run(s).Fault == wire.OK {
+	for m.run(s).Ending == wire.OK {
 		s.Seed++
 	}
 	m.shrink(t, s)
@@ -282,7 +282,7 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 				}
 			},
 		})
-		if !errors.Is(err, ctx.Err()) || string(got.Data) != string(announced) || m.run(got.Scenario).Fault == wire.OK {
+		if !errors.Is(err, ctx.Err()) || string(got.Data) != string(announced) || m.run(got.Scenario).Ending == wire.OK {
 			t.Errorf("stopped after %d runs: error %v, and\n%s\nafter announcing\n%s", runs, err, got.Data, announced)
 		}
 		stop()
@@ -329,7 +329,7 @@ func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
 		for i := range s.Steps {
 			s.Steps[i].Seed = uint64(i)
 		}
-		for m.run(s).Fault == wire.OK {
+		for m.run(s).Ending == wire.OK {
 			s.Seed++
 		}
 		fewest := len(s.Steps)

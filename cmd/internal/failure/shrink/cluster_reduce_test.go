@@ -86,11 +86,11 @@ func always(*history, string) bool { return true }
 // shrunk gives s a seed with which it fails, and shrinks it.
 func shrunk(t *testing.T, m *model, s *scenario.Scenario, mostRuns int) *scenario.Scenario {
 	t.Helper()
-	for m.run(s).Fault == wire.OK {
+	for m.run(s).Ending == wire.OK {
 		s.Seed++
 	}
 	got := m.shrink(t, s)
-	if m.run(got).Fault == wire.OK || m.runs > mostRuns {
+	if m.run(got).Ending == wire.OK || m.runs > mostRuns {
 		t.Errorf("after %d runs, of at most %d, this must fail:\n%s", m.runs, mostRuns, got.Format())
 	}
 	t.Logf("%d runs:\n%s", m.runs, got.Format())
@@ -142,7 +142,7 @@ func TestShrinkDropsAMissedTrigger(t *testing.T) {
 	m.run = func(s *scenario.Scenario) wire.Outcome {
 		o := inner(s)
 		if strings.Contains(fmt.Sprint(s.Steps[:len(o.Played.Acted)]), "kill") {
-			o.Fault, o.Key = wire.Violated, "lost"
+			o.Ending, o.Key = wire.Violated, "lost"
 		}
 		return o
 	}

@@ -28,7 +28,7 @@ const (
 var errFlaky = errors.New("the input is flaky")
 
 func (l *loop) roundRuns() int {
-	if repro.Fatal(l.Fault) {
+	if repro.Fatal(l.Ending) {
 		return shrinkFatalRuns
 	}
 	return shrinkRuns

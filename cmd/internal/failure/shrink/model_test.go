@@ -97,7 +97,7 @@ func parse(text string) *scenario.Scenario {
 func outcome(key string) wire.Outcome {
 	o := wire.Outcome{Key: key, Played: &wire.Played{Hash: 1}}
 	if key != "" {
-		o.Fault = wire.Violated
+		o.Ending = wire.Violated
 	}
 	return o
 }

@@ -41,7 +41,7 @@ func (t *thinner) redraw() {
 	}
 	o, fails := t.note(repro.AskOne(t.ctx, t, t.request))
 	t.drawn++
-	t.hasStopped = repro.Fatal(o.Fault)
+	t.hasStopped = repro.Fatal(o.Ending)
 	t.tasks += runTasks + t.typical*min(t.request.Redraw, len(t.pieces))/len(t.pieces) // a drawn run reports no tasks
 	t.isNew = fails && !t.hasStopped && t.tryRedrawn(o.Input)
 }

@@ -31,7 +31,7 @@ func (ballot) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ er
 			o.Played.Came[i] = leader
 		}
 		if target := step.Target.String(); step.Verb == scenario.Pause && (target == "it" || target == leader) {
-			o.Fault = wire.Failed
+			o.Ending = wire.Failed
 		}
 	}
 	return o, nil
@@ -48,7 +48,7 @@ func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
 	input := "ijongo scenario 2\n" + strings.Repeat("after 1s: duplicate a to b\n", 101) +
 		"when role becomes Leader on b, 2nd time: heal\nafter 1s: pause b for 2s\nwhen other: kill it\n"
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
-	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: ballot{}, Description: d}, l, parse(input), Goal{})
 	if err != nil || !strings.Contains(string(got.Data), "\n\nwhen role becomes Leader: pause it\n\nfails 100 of 100\n") {
 		t.Errorf("got %v and\n%s", err, got.Data)
@@ -64,7 +64,7 @@ type chaos struct {
 func (c chaos) Run(ctx context.Context, input []byte, _ bool) (wire.Outcome, error) {
 	o, err := c.ballot.Run(ctx, input, false)
 	if strings.Count(string(input), "kill a") == 200 || strings.Contains(string(input), "kill b") {
-		o.Fault = wire.Failed
+		o.Ending = wire.Failed
 	}
 	return o, err
 }
@@ -77,7 +77,7 @@ func (c chaos) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Se
 		if *c.redrawn++; *c.redrawn < 10 {
 			return wire.Outcome{}, nil
 		}
-		return wire.Outcome{Fault: wire.Failed, Input: []byte("ijongo scenario 2\nwhen elected: kill b\n")}, nil
+		return wire.Outcome{Ending: wire.Failed, Input: []byte("ijongo scenario 2\nwhen elected: kill b\n")}, nil
 	}
 	return func(yield func(wire.Outcome, error) bool) {
 		requests(func(r wire.Request) bool { return yield(answer(r)) })
@@ -88,7 +88,7 @@ func TestNodesRedrawARunThatNeedsAllItsSteps(t *testing.T) {
 	input := "ijongo scenario 2\n" + strings.Repeat("when elected: kill a\n", 200)
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
 	runner := chaos{redrawn: new(int)}
-	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: runner, Description: d}, l, parse(input), Goal{})
 	if err != nil || len(got.Scenario.Steps) != 1 {
 		t.Errorf("got %v and\n%s", err, got.Data)

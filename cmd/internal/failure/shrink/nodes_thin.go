@@ -161,7 +161,7 @@ func (t *thinner) patience(c *scenario.Scenario, pieces []part) map[int]time.Dur
 func (t *thinner) failsOnce(request wire.Request) *wire.Outcome {
 	o, fails := t.note(repro.AskOne(t.ctx, t, request))
 	t.tasks += runTasks
-	if repro.Fatal(o.Fault) {
+	if repro.Fatal(o.Ending) {
 		t.tasks += fatalTasks
 	} else if o.Played != nil {
 		t.tasks += o.Played.Tasks

@@ -43,7 +43,7 @@ func (k *nodeShrinker) measure(c *scenario.Scenario) (keeps bool) {
 			break
 		}
 		o := k.lab.One(lab.Variant{Scenario: lab.Trial.Of(c, n)})
-		if repro.Fatal(o.Fault) {
+		if repro.Fatal(o.Ending) {
 			k.slowSeeds = true
 			return true
 		}

@@ -41,7 +41,7 @@ func (h toy) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ err
 		p.Acted = append(p.Acted, p.Lasted)
 	}
 	if h.fails(s) {
-		o.Fault = wire.Failed
+		o.Ending = wire.Failed
 	}
 	o.Played = p
 	return o, nil
@@ -61,7 +61,7 @@ func (h toy) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2
 // shrink returns the result for some steps.
 func (h toy) shrink(t *testing.T, steps string, g Goal) *scenario.Scenario {
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
-	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: h, Description: d}, l, parse("ijongo scenario 2\n"+steps), g)
 	if err != nil {
 		t.Fatal(err)

@@ -55,7 +55,7 @@ func (k *nodeShrinker) vary() {
 			continue
 		}
 		o, fails := k.play(c.Format())
-		if repro.Fatal(o.Fault) {
+		if repro.Fatal(o.Ending) {
 			return
 		}
 		if !fails {

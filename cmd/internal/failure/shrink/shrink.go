@@ -19,8 +19,8 @@ func Lanes() int { return min(runtime.GOMAXPROCS(0), 4) }
 type Goal struct {
 	Admits func(*scenario.Scenario) bool // reports whether a failing candidate may be a result; nil admits all
 
-	Fault wire.Fault
-	Flaky bool // some runs of the input have passed
+	Ending wire.Ending
+	Flaky  bool // some runs of the input have passed
 
 	Fixed []string // the settings of nodes that keep their values, as NAME=VALUE
 

@@ -14,12 +14,12 @@ type Symptom struct {
 	key, check, text string
 }
 
-// Of returns the symptom of an outcome, of which it needs Key, Oracle, Text and any Facts.
+// Of returns the symptom of an outcome, of which it needs Key, Check, Text and any Facts.
 func Of(o wire.Outcome) Symptom {
 	if o.Facts == nil {
-		o.Facts = new(factsIn(o.Key, o.Oracle, o.Text))
+		o.Facts = new(factsIn(o.Key, o.Check, o.Text))
 	}
-	return Symptom{*o.Facts, o.Key, o.Oracle, o.Text}
+	return Symptom{*o.Facts, o.Key, o.Check, o.Text}
 }
 
 // Detail returns the text of the failure without what the headline says.

@@ -22,7 +22,7 @@ func TestHeadline(t *testing.T) {
 		{"a, b and c agree", "a, b and c agree", `the check "a, b and c agree" fails`},
 		{"hang", "", "hang"},
 	} {
-		if got := Of(wire.Outcome{Key: test.key, Oracle: test.check}).Headline(); got != test.want {
+		if got := Of(wire.Outcome{Key: test.key, Check: test.check}).Headline(); got != test.want {
 			t.Errorf("the headline of %q is %q, want %q", test.key, got, test.want)
 		}
 	}
@@ -35,7 +35,7 @@ func TestHeadlineClaimsNoLossWithoutOne(t *testing.T) {
 		"a does not answer\n#9 read at a": `the check "` + check + `" gets only errors or timeouts`,
 		"no server leads":                 `the check "` + check + `" fails`,
 	} {
-		if got := Of(wire.Outcome{Key: check, Oracle: check, Text: "violated: " + check + "\n" + check + ": " + message}).Headline(); got != want {
+		if got := Of(wire.Outcome{Key: check, Check: check, Text: "violated: " + check + "\n" + check + ": " + message}).Headline(); got != want {
 			t.Errorf("the headline of %q is %q, want %q", message, got, want)
 		}
 	}
@@ -107,7 +107,7 @@ func TestWaitsLeaveOutStreams(t *testing.T) {
 }
 
 func TestOnlyATextWithoutFactsIsRead(t *testing.T) {
-	o := wire.Outcome{Key: "k", Oracle: wire.ExitCheck, Text: "violated: k\n" + wire.ExitCheck + ": a: panic 2\npanic: b lacks it"}
+	o := wire.Outcome{Key: "k", Check: wire.ExitCheck, Text: "violated: k\n" + wire.ExitCheck + ": a: panic 2\npanic: b lacks it"}
 	if got := Of(o).Detail(); got != "a panics\npanic: b lacks it" {
 		t.Errorf("without facts: %q", got)
 	}

@@ -138,7 +138,7 @@ func (s *search) Ran(o *wire.Outcome) {
 	cost := s.weigh(c, again)
 	s.AbortOn(s.skips.count(o, len(s.pool.all)))
 	switch {
-	case o.Fault != wire.OK:
+	case o.Ending != wire.OK:
 		// A failing run teaches nothing but its failure.
 		s.charge(c, cost, finds{})
 	case c.Failed:

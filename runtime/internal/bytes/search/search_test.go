@@ -102,7 +102,7 @@ func TestMaxFindsWhatRandomDoesNot_Slow(t *testing.T) {
 		}
 		config.Feedback = []string{"max"}
 		c := conduct(t, t, config, ijon.Layout{}, maze)
-		if len(c.Failures) != 1 || c.Failures[0].Key != "never quorum" || c.Failures[0].Fault != wire.Violated {
+		if len(c.Failures) != 1 || c.Failures[0].Key != "never quorum" || c.Failures[0].Ending != wire.Violated {
 			t.Errorf("seed %d: max found %v in %d runs; best %v", seed, c.Failures, c.Last.Execs, c.Last.Best)
 			continue
 		}
@@ -356,8 +356,8 @@ func TestAnOracleIsGroupedByState_Slow(t *testing.T) {
 	})
 	keys := make(map[string]int)
 	for _, f := range c.Failures {
-		keys[f.Oracle]++
-		if want := f.Oracle + ", " + f.State; f.Fault != wire.Violated || f.Key != want && f.Key != f.Oracle {
+		keys[f.Check]++
+		if want := f.Check + ", " + f.State; f.Ending != wire.Violated || f.Key != want && f.Key != f.Check {
 			t.Errorf("%+v", f)
 		}
 	}

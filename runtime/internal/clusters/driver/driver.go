@@ -50,7 +50,7 @@ func (s *clusterSearch) Ran(o *wire.Outcome) {
 	if s.now.Drawn {
 		s.Notes.Charge(float64(1+s.now.Units)*s.now.Times, len(ran.Finds) > 0)
 	}
-	if o.Fault == wire.OK && !s.now.Costly {
+	if o.Ending == wire.OK && !s.now.Costly {
 		s.reached.add(&s.Feedback, s.Notes)
 	}
 }

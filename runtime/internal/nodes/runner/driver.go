@@ -75,7 +75,7 @@ func (s *nodesSearch) chooseNew() {
 // Ran counts the run that has just ended, saves its input if it has found anything, and decides whether to replay it.
 func (s *nodesSearch) Ran(o *wire.Outcome) {
 	hasGained := s.SendGain()
-	passed := o.Fault == wire.OK
+	passed := o.Ending == wire.OK
 	inCorpus := s.current.Checked
 	isNewInput := !inCorpus && !s.current.Again
 	isFind := passed && s.learns && hasGained && isNewInput

@@ -93,7 +93,7 @@ func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
 	var result run.Outcome
 	defer func() {
 		if value := recover(); value != nil {
-			o.Fault = wire.Panic
+			o.Ending = wire.Panic
 			o.Key = string(wire.Panic)
 			o.Text = fmt.Sprintf("panic: %v\n\n%s", value, debug.Stack())
 		}
@@ -102,9 +102,9 @@ func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
 	}()
 	err = g.Run(input, &result)
 	if result.Failure != nil {
-		o.Fault = wire.Violated
-		o.Oracle = result.Failure.Check
-		o.Key = ijon.ViolationKey(o.Oracle, result.Failure.State)
+		o.Ending = wire.Violated
+		o.Check = result.Failure.Check
+		o.Key = ijon.ViolationKey(o.Check, result.Failure.State)
 		o.Text = violationText(result.Failure)
 	}
 	return o, err

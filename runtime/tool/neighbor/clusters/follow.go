@@ -109,7 +109,7 @@ func (f *follower) follow() error {
 	const mostRuns = 20 // one or two for each trigger, of which only a scenario that is not shrunk has many
 	for f.runs < mostRuns {
 		step, o, err := f.firstLost()
-		if step == noStep && o.Fault == wire.OK && o.Played != nil { // all triggers come, but a file may be gone
+		if step == noStep && o.Ending == wire.OK && o.Played != nil { // all triggers come, but a file may be gone
 			f.dropFiles(o.Played.Idle)
 		}
 		isLostAgain := slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step })

@@ -71,7 +71,7 @@ func (f *follower) tryOutage(s *scenario.Scenario, outage *longOutage, v *rules.
 		return err
 	}
 	v.Count(o)
-	fails := rules.FailsCheck(s, o) && !isTooHarsh(v, o) && o.Fault != wire.Hang // the timeout is meant for shorter runs
+	fails := rules.FailsCheck(s, o) && !isTooHarsh(v, o) && o.Ending != wire.Hang // the timeout is meant for shorter runs
 	switch {
 	case fails && outage.isAllowed:
 		v.FailIn(variant, o)

@@ -30,7 +30,7 @@ func MakesCheck(play rules.Player, s *scenario.Scenario, layout ijon.Layout, hea
 	}
 	for o, err := range play(inputs) {
 		found := o.Played != nil && slices.ContainsFunc(o.Played.Checks, s.Expects)
-		if err != nil || found || o.Fault == wire.Hang {
+		if err != nil || found || o.Ending == wire.Hang {
 			return found, err
 		}
 	}

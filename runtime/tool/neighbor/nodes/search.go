@@ -191,7 +191,7 @@ func (s *search) try(batch []*trial) error {
 		// The pass of a speculative trial proves nothing, so it must not replace a trial that could prove something.
 		bestProvesNothing := best.speculative || best.isRefused()
 		mayReplace := !t.speculative || bestProvesNothing
-		if o.Fault == wire.OK && mayReplace && s.distance(t) < s.distance(best) {
+		if o.Ending == wire.OK && mayReplace && s.distance(t) < s.distance(best) {
 			best = t
 		}
 		return true
@@ -210,7 +210,7 @@ func (s *search) play(batch []*trial, yield func(*trial, wire.Outcome) bool) err
 		if o.Played != nil {
 			s.learn(t, o.Played)
 		}
-		s.hung = o.Fault == wire.Hang
+		s.hung = o.Ending == wire.Hang
 		return yield(t, o)
 	})
 }

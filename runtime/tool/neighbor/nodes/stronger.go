@@ -34,7 +34,7 @@ func (s *search) tryStronger() error {
 	}
 	// Outages come last because they cost most. The limits of time and memory are meant for shorter runs.
 	return s.playUntil(outages, func(o wire.Outcome) bool {
-		return o.Fault != wire.Hang && o.Fault != wire.Memory && s.isExpected(o)
+		return o.Ending != wire.Hang && o.Ending != wire.Memory && s.isExpected(o)
 	})
 }
 

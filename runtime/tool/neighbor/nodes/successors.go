@@ -59,7 +59,7 @@ func (s *search) successor(t *trial, i int) (*trial, error) {
 // comes plays a trial, and reports whether it passes and the trigger of step i comes.
 func (s *search) comes(t *trial, i int) (came bool, err error) {
 	err = s.playUntil([]*trial{t}, func(o wire.Outcome) bool {
-		came = o.Fault == wire.OK && !t.isRefused() && !t.missedTrigger(i)
+		came = o.Ending == wire.OK && !t.isRefused() && !t.missedTrigger(i)
 		return s.isExpected(o)
 	})
 	return came, err

@@ -16,14 +16,14 @@ import (
 // Expected reports whether a run has the failure that a scenario expects. A scenario that names no failure
 // expects any.
 func Expected(s *scenario.Scenario, o wire.Outcome) bool {
-	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
+	return o.Ending != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
 }
 
 // FailsCheck reports whether a run fails the check that a scenario expects to fail. Unlike [Expected], it stays
 // true if an error is reworded or a function is renamed.
 func FailsCheck(s *scenario.Scenario, o wire.Outcome) bool {
 	switch {
-	case o.Fault == wire.OK:
+	case o.Ending == wire.OK:
 		return false
 	case s.Check != "":
 		return s.Check == CheckOf(o) || (s.Expect != "" && Expected(s, o))
@@ -37,14 +37,14 @@ func FailsCheck(s *scenario.Scenario, o wire.Outcome) bool {
 // no message, function or line. A failure without a check is named after its kind, such as "panic" or "hang".
 func CheckOf(o wire.Outcome) string {
 	switch {
-	case o.Oracle == wire.ForbiddenCheck && o.Facts != nil:
-		return ijon.ViolationKey(o.Oracle, o.Facts.Forbidden)
-	case o.Oracle == wire.AgreeCheck: // the key includes the name that was passed to Env.Agree
+	case o.Check == wire.ForbiddenCheck && o.Facts != nil:
+		return ijon.ViolationKey(o.Check, o.Facts.Forbidden)
+	case o.Check == wire.AgreeCheck: // the key includes the name that was passed to Env.Agree
 		return o.Key
-	case o.Oracle != "" || o.Fault == wire.Violated:
-		return o.Oracle
+	case o.Check != "" || o.Ending == wire.Violated:
+		return o.Check
 	}
-	return string(o.Fault)
+	return string(o.Ending)
 }
 
 var (
@@ -63,15 +63,15 @@ func isPanic(o wire.Outcome) bool {
 	return panicMessage.MatchString(strings.TrimPrefix(o.Key, wire.ExitCheck+", "))
 }
 
-// uncheckedFaults fail a run of any harness.
-var uncheckedFaults = []wire.Fault{wire.Failed, wire.Panic, wire.Crash, wire.Exit, wire.Hang, wire.Memory}
+// uncheckedEndings fail a run of any harness.
+var uncheckedEndings = []wire.Ending{wire.Failed, wire.Panic, wire.Crash, wire.Exit, wire.Hang, wire.Memory}
 
 // NeedsCheck reports whether only a check of the harness can report the failure that a scenario expects. Its pass then
 // proves nothing once that check is gone. Without a line "check", the line "expect" has to tell. A node can panic, end
 // the process or fail the test without any check, but in a cluster it takes a check to notice that a server has ended.
 func NeedsCheck(s *scenario.Scenario) bool {
 	name := cmp.Or(s.Check, s.Expect)
-	if name == "" || slices.Contains(uncheckedFaults, wire.Fault(name)) {
+	if name == "" || slices.Contains(uncheckedEndings, wire.Ending(name)) {
 		return false
 	}
 	isTestFailure := strings.HasPrefix(name, string(wire.Failed)+" ")

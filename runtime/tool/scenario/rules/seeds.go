@@ -56,12 +56,12 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 		case Expected(s, o):
 			v.fail(Fails, seed, o)
 			return nil
-		case o.Fault == wire.Hang && s.OfNodes: // each of its many seeds might cost the timeout
+		case o.Ending == wire.Hang && s.OfNodes: // each of its many seeds might cost the timeout
 			v.fail(FailsOtherwise, seed, o)
 			return nil
-		case o.Fault != wire.OK && v.Result != FailsOtherwise:
+		case o.Ending != wire.OK && v.Result != FailsOtherwise:
 			v.fail(FailsOtherwise, seed, o)
-		case o.Fault != wire.OK:
+		case o.Ending != wire.OK:
 		case o.Played.Refused != nil:
 			v.Refused = true
 			v.blame(s, o.Played.Refused, seed)

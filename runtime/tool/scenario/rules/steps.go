@@ -29,7 +29,7 @@ func Drawn(s *scenario.Scenario) bool {
 // TookAllSteps reports whether a run of s or of a variant has passed, and its steps have had their effects.
 func TookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
 	p := o.Played
-	if o.Fault != wire.OK {
+	if o.Ending != wire.OK {
 		return false
 	}
 	if p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {

@@ -73,7 +73,7 @@ func OfRun(o wire.Outcome, key string) *Verdict {
 	v := &Verdict{Result: FailsOtherwise, Outcome: o}
 	v.Count(o)
 	switch {
-	case o.Fault == wire.OK:
+	case o.Ending == wire.OK:
 		v.Result = Fixed
 	case key == "" || o.FailsWith(key):
 		v.Result = Fails
