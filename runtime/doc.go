@@ -31,7 +31,7 @@
 // # Engines
 //
 // An engine is the code that makes the runs of a search and reads what they have recorded. Without
-// an engine every call does nothing, and costs one load and one branch. There are two exceptions: a
+// a worker every call does nothing, and costs one load and one branch. There are two exceptions: a
 // violated [Always] or [Unreachable] panics in any program, and IJONGO_COVERDIR turns on coverage,
 // as described below.
 //
@@ -64,7 +64,7 @@
 // sequences or a cross of two instances remembers at most 256 instances. Beyond that it forgets an
 // instance that has not been sampled recently, and treats that instance as new if it returns.
 //
-// # Coverage without an engine
+// # Coverage without a worker
 //
 // With IJONGO_COVERDIR=D and no engine, a process counts in files named D/PID-RANDOM
 // with these suffixes:
@@ -85,7 +85,7 @@
 // # Concurrency
 //
 // Annotation calls are safe from any goroutine and do not allocate. They take no lock, except for
-// ctx, groups with instances, any group under an engine, and comparisons whose operands the engine
+// ctx, groups with instances, any group under a worker, and comparisons whose operands the worker
 // records ([Run.NoteOperands]). A ctx, xor or action applies to the whole run, on every goroutine.
 // Edge counters are plain increments, so concurrent goroutines may lose counts. The counters of
 // bins are exact. [Begin], [Step], [Node] and [Seed] must be called by the goroutine that drives

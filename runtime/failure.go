@@ -93,7 +93,7 @@ func (Run) Violation() *Violation {
 	return failure.annotation
 }
 
-// fail panics, unless the engine knows of the violation.
+// fail panics, unless the worker knows of the violation.
 func fail(v *Violation) {
 	if suspension.active || unjudged {
 		return

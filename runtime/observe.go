@@ -232,7 +232,7 @@ func GapInt(a, b int64) uint64 { return GapUint(ordInt(a), ordInt(b)) }
 func GapUint(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
 // Always reports a condition that must hold. If it is false, Always records the
-// violation for the engine and panics.
+// violation for the worker and panics.
 func Always(id ID, ok bool) {
 	if !ok {
 		alwaysFailed(id)

@@ -4,7 +4,7 @@ package ijon
 
 import "sync/atomic"
 
-// Run is the engine's view: the feedback of the last run, and what later runs should
+// Run is the worker's view: the feedback of the last run, and what later runs should
 // record. Harnesses do not need it. Methods that take a buf append to it.
 type Run struct{}
 
@@ -17,7 +17,7 @@ func Enable() {
 }
 
 // Begin starts a run: it clears what the run before it touched. The seed
-// drives Rand until the harness calls Seed. Counters are the engine's to clear.
+// drives Rand until the harness calls Seed. Counters are the worker's to clear.
 func Begin(seed uint64) {
 	clearFeedback()
 	event.Store(0)

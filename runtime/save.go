@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
-// A System is a system under test that supports snapshots. The engine restores a
+// A System is a system under test that supports snapshots. The worker restores a
 // snapshot instead of replaying the events that led to it.
 //
 // Save and Load are called between events, by [Step] and [Resume]. They must copy
@@ -27,7 +27,7 @@ type System interface {
 	Load(state any)
 }
 
-// snapshots is what the harness has declared and what the engine wants of it.
+// snapshots is what the harness has declared and what the worker wants of it.
 var snapshots struct {
 	system System
 
@@ -48,7 +48,7 @@ func Snapshots(s System) { snapshots.system = s }
 // CanSave reports whether the harness supports snapshots.
 func CanSave() bool { return snapshots.system != nil }
 
-// Resume starts a run. It restores the snapshot that the engine chose, if any, and
+// Resume starts a run. It restores the snapshot that the worker chose, if any, and
 // returns the number of events that the harness must skip.
 func Resume() (events int) {
 	s := snapshots.from
@@ -61,7 +61,7 @@ func Resume() (events int) {
 	return int(s.event)
 }
 
-// Hasty reports whether the run may skip its quiet phase. The engine requests this for
+// Hasty reports whether the run may skip its quiet phase. The worker requests this for
 // short runs from a snapshot.
 func Hasty() bool { return snapshots.hasty }
 
@@ -128,7 +128,7 @@ func (Run) ResumeFrom(s *Saved) { snapshots.from = s }
 // Hurry sets what [Hasty] reports in the next run.
 func (Run) Hurry(hasty bool) { snapshots.hasty = hasty }
 
-// save is Step when an engine has asked for the state after this event.
+// save is Step when a worker has asked for the state after this event.
 func (s *Saved) save() {
 	snapshots.at = 0
 	if ctxNow.Load() != 0 {

@@ -68,7 +68,7 @@ type Player struct {
 }
 
 // NewPlayer returns a player for inputs of the given format. If the harness is a
-// [Saver], it is registered with the engine.
+// [Saver], it is registered with the worker.
 func NewPlayer(f *Format, h Harness) *Player {
 	if s, ok := h.(Saver); ok && s.CanSave() {
 		ijon.Snapshots(s)
@@ -77,9 +77,9 @@ func NewPlayer(f *Format, h Harness) *Player {
 }
 
 // Play plays an input to its end or its first violation, starting from a snapshot if
-// the engine chose one.
+// the worker chose one.
 func (p *Player) Play(data []byte) *Violation {
-	if !draw.On() { // a test is playing the input, and not the engine
+	if !draw.On() { // a test is playing the input, and not the worker
 		draw.Begin(0)
 		defer draw.End()
 	}
@@ -147,7 +147,7 @@ func run(t testing.TB, p *Player, data []byte) {
 	refuseUnjudged(t)
 }
 
-// verdict plays an input, and reports a violation to the engine.
+// verdict plays an input, and reports a violation to the worker.
 func (p *Player) verdict(data []byte) *Violation {
 	v := p.Play(data)
 	if v == nil {

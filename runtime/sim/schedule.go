@@ -29,7 +29,7 @@ type Format struct {
 	Nodes func(config []byte) int
 }
 
-// Layout returns the format as the engine sees it.
+// Layout returns the format as the worker sees it.
 func (f *Format) Layout() ijon.Layout {
 	l := ijon.Layout{Header: f.header(), Record: recordBytes, Kinds: f.Kinds}
 	if f.Nodes != nil {

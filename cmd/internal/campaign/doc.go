@@ -1,6 +1,6 @@
 // Package campaign runs a search in many processes, and keeps what they find in a directory. It calls such a search a
 // campaign, and the instrumented test binary the target. [Run] prepares the campaign (prepare.go), and then one
-// goroutine receives the events of all others until the search is over (search.go).
+// goroutine receives the events of all others until the search is over (search.go, events.go).
 //
 // # The way of a failure
 //

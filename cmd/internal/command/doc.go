@@ -1,5 +1,5 @@
 // Package command has no code. The packages below it do the work of the subcommands. Their flags are in cmd/ijongo, and
-// their output in cmd/internal/report.
+// their reports in cmd/internal/report, or for flaky tests in cmd/internal/flake/format.
 //
 //	clean      ijongo clean
 //	closure    saves and replays the scenarios of a goal, for ijongo cmin -goal

@@ -1,4 +1,4 @@
-// Package glue declares what the text that is inserted into a package names.
+// Package glue declares the functions and types that the inserted code uses.
 //
 // User files get no import. What inserted text calls is declared in one added
 // file per package, under names that occur nowhere in the package's directory:

@@ -12,8 +12,9 @@
 //
 // A package belongs here if only nodes need it. It may import the packages below common, but none below clusters.
 //
-// To add a step, give it a verb and a kind of event in package course, its words in runtime/tool/scenario, and its effect
-// in package environment. TestVerdictsNeedEveryVerb then asks for a bug that needs it. A step that only a drawn run
-// has needs no event, and its bug goes into drawnFamilies. Add its records to a transcript in
-// testdata/script/nodes_transcripts.txtar.
+// To add a fault or another step, give it a verb and a kind of event in package course, its words in
+// runtime/tool/scenario, and its effect in package environment. A fault also needs a bit of course.Faults, by which a
+// harness allows it, and package strike has to draw it. TestVerdictsNeedEveryVerb then asks for a bug that needs the
+// step. A step that only a drawn run has needs no event, and its bug goes into drawnFamilies. Add its records to a
+// transcript in testdata/script/nodes_transcripts.txtar.
 package nodes

@@ -1,4 +1,4 @@
-// Package cause finds what the failure of a scenario needs, and tells failures apart by that.
+// Package cause tells failures apart, by the steps and settings of its scenario that each one needs.
 //
 // Each engine has its own method (cause.go), in files with the same names: cluster.go and nodes.go find a cause, the
 // files that end in _compare.go compare two causes, and those that end in _ascribe.go find the cause of a further run.

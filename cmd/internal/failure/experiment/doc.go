@@ -1,4 +1,4 @@
-// Package experiment finds the cause of a failure by changing one thing in the failing run.
+// Package experiment explains a failure to the user, by changing one thing in the failing run.
 //
 // Code that failing runs share is only a suspect. A deterministic simulator can do better: it repeats the run
 // with one change, and sees whether the failure goes away (Fariha et al., "Causality-guided adaptive

@@ -151,7 +151,7 @@ var (
 	arrowLine  = regexp.MustCompile(`^(?:lost )?(\w+)->(\w+) `) // "a->b Vote"
 	nodeLine   = regexp.MustCompile(`^node (\w+)(:?) `)         // "node a ticks", or the state "node a: leader"
 	outputLine = regexp.MustCompile(`^(\w+)\| `)                // "a| text"
-	// The engine's own lines are annotations, violations and the captions of events.
+	// The worker's own lines are annotations, violations and the captions of events.
 	engineLine = regexp.MustCompile(`^(?: {4}ijon |violated: | {0,3}[0-9]+ (?:quiet phase|.*(?: [0-9a-f]{2}){3})$)`)
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Nodes is what the engine needs of a harness of nodes. Unlike a cluster, such a harness runs in the engine's own
+// Nodes is what the worker needs of a harness of nodes. Unlike a cluster, such a harness runs in the worker's own
 // process. An input is either bytes or the text of a scenario.
 type Nodes interface {
 	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.

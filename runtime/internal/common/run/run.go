@@ -1,7 +1,7 @@
 //go:build go1.26
 
-// Package run is the contract between the engine and an executor, which makes the runs of a
-// target in other processes: a request goes in, and an outcome comes out.
+// Package run is the contract between the worker and what makes its runs: a request goes in, and an outcome comes out.
+// An executor makes the runs of a cluster in other processes, and [Nodes] run in that of the worker.
 package run
 
 import (
@@ -38,7 +38,7 @@ type Executor interface {
 	CPU() time.Duration
 }
 
-// A Searcher is a search that decides during a run how the run goes on. The engine then makes no inputs, and
+// A Searcher is a search that decides during a run how the run goes on. The worker then makes no inputs, and
 // only runs those of the corpus that the searcher does not adopt.
 type Searcher interface {
 	// Adopt offers an entry of the corpus. If it reports true, the entry is not run.

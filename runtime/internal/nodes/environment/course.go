@@ -39,7 +39,7 @@ func (w *World) Follow(c *course.Course) (*sim.Violation, error) { return w.Lead
 // Lead plays a course, and then lets a guide continue it.
 func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 	return w.host(c.Seed, c.Pace, func() {
-		// The engine turns on seeded random numbers for its runs. A test that calls Lead directly has not done so.
+		// The worker turns on seeded random numbers for its runs. A test that calls Lead directly has not done so.
 		if !draw.On() {
 			draw.Begin(0)
 			defer draw.End()

@@ -11,14 +11,17 @@
 // The work of a node takes time (work.go), and the world can hold it in the middle of that work (hold.go): during a
 // sync, at a lock or a channel (place.go), or in a callback (trouble.go). Other events go on meanwhile (inbox.go).
 //
-// Messages also carry the packets of connections (connections.go) and blocking calls (call.go). Each stock check has
-// a file, such as flow.go for streams, idle.go for quiet and stopped nodes, mild.go and storm.go.
+// Messages also carry the packets of connections (connections.go) and blocking calls (call.go).
+//
+// The checks are listed in spec.go. They judge what nodes decide (decisions.go, slots.go), their answers (requests.go,
+// registers.go), streams (flow.go), quiet and stopped nodes (idle.go), mild faults (mild.go) and storms (storm.go).
 //
 // Faulty nodes are not judged (faulty.go), and steps change what they send (lies.go, sign.go, known.go).
 //
-// A run goes on past a known failure (passed.go). Otherwise it ends where it fails, also in the middle of work (halt.go): in an endless loop (hang.go), or at a deadlock of a
-// node with goroutines (stuck.go) or without (blocked.go). To explain a failure, a run can differ from its course
-// (experiment.go), and record what the nodes do (trail.go) and which message has led to which (history.go).
+// A run goes on past a known failure (passed.go). Otherwise it ends where it fails, also in the middle of work
+// (halt.go): in an endless loop (hang.go), or at a deadlock of a node with goroutines (stuck.go) or without
+// (blocked.go). To explain a failure, a run can differ from its course (experiment.go), and record what the nodes do
+// (trail.go) and which message has led to which (history.go).
 //
 // The world has no locks, because one goroutine runs at a time. It keeps its memory between runs, so that an event
 // allocates only the copies of messages and records.

@@ -23,7 +23,7 @@ import (
 // maxSearchedEvents bounds the number of events in the byte inputs that a search makes.
 const maxSearchedEvents = 4000
 
-// A Runner runs the inputs of one fuzz function for the engine. It implements [run.Nodes].
+// A Runner runs the inputs of one fuzz function for the worker. It implements [run.Nodes].
 type Runner struct {
 	name    string // the name of the fuzz function
 	world   *environment.World
