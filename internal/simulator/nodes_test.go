@@ -13,7 +13,7 @@ import (
 // two processes have to agree.
 func TestNodes(t *testing.T) {
 	eachGo(t, func(t *testing.T) {
-		binary := build(t, "../../runtime/internal/nodes/goroutines", true, "test", "-c", "-vet=off")
+		binary := build(t, "../../../runtime/internal/nodes/goroutines", true, "test", "-c", "-vet=off")
 		first := run(t, binary, "", "")
 		if first.code != 0 || !strings.HasPrefix(first.out, "[") {
 			t.Fatal(first.out)
@@ -29,7 +29,7 @@ var draws = flag.String("draws", "2", "how many protocols TestWorkingNodes_Slow 
 // TestWorkingNodes_Slow runs those tests of package nodes whose nodes have goroutines.
 func TestWorkingNodes_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	binary := build(t, "../../runtime/nodes", true, "test", "-c", "-vet=off")
+	binary := build(t, "../../../runtime/nodes", true, "test", "-c", "-vet=off")
 	runs := filepath.Join(t.TempDir(), "runs.json")
 	for _, args := range [][]string{
 		{"-test.run=VerdictOfDrawnRuns/server", "-draws=" + *draws},

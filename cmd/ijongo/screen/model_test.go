@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -46,10 +47,14 @@ func shown() *model {
 	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Rejected: 20}}}}
 	p.Sweep = &progress.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
 	m.Update(p)
+	oneKill, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 1s\n"))
+	if err != nil {
+		panic(err)
+	}
 	for _, f := range []*folder.Failure{
 		{Key: "out of memory in raft.grow", Text: "it holds 2 GB", Size: 7, Events: true, Hits: 12, Runs: 20},
 		{Key: "reads are fresh", Size: 900},
-		{Key: "reads are fresh", Text: "#38 lacks v16", Size: 1, Steps: true, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n"},
+		{Key: "reads are fresh", Text: "#38 lacks v16", Size: 1, Steps: true, Scenario: string(oneKill.Format()), Parsed: oneKill},
 	} {
 		m.Update(finding{f, report.Finding(f, nil)})
 	}
