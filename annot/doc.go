@@ -40,6 +40,10 @@
 // trans take by or if. If they name a group, they are evaluated where that is sampled, on the receiver, parameter
 // or named result that has the struct's type.
 //
+// A check that cannot take effect is an error: one that is misspelled, unreachable, excluded, behind a build tag that
+// is not set, in the sidecar of an imported package that is no harness, or on a field with a write that ijongo cannot
+// observe.
+//
 // # Details of sidecars
 //
 // A line that ends in a backslash continues on the next line that is no comment. Blanks before the backslash count

@@ -21,4 +21,33 @@
 // are shared between iterations, or not, as the file's version of Go says.
 //
 // These edits have to be the last ones of a file, because they go around or replace text to which others add.
+//
+// The package finds what the standard library reads by itself by analyzing the source of the user's Go, so it also
+// knows the reads of a later release. A function that reads only the clock, or of which the analysis is unsure, is
+// named only once runs differ, or as a doubt if a failure needs no step.
+//
+// # What nodes share
+//
+// A node gets a copy of a variable's first value, or evaluates the initializer again. A sync.Once runs again for each
+// node if it draws a number, reads the clock, starts a goroutine or uses a value of its caller. It cannot run again if
+// it belongs to the harness, registers a name or makes an RSA key.
+//
+// A variable cannot be a node's own in these cases, so a write to it is a crossing:
+//
+//   - The harness sets it for each run, or another initializer names it.
+//   - It is larger than 16 KiB, or neither a copy nor its initializer gives a new value.
+//   - Always or Finally reads it, or two nodes block at once with a lock in it.
+//
+// A passing run with a crossing is inconclusive. A failure of a saved scenario stands, unless its run has used a shared
+// goroutine or a variable of the last case.
+//
+// Code may also change a variable without naming it (unseen.go). Such a variable stays shared, without a crossing, if
+// a new value could break correct code or slow down each start:
+//
+//   - It has an error or a context key, or a reference of a type that any code compares or uses as a map key.
+//   - Another initializer, init, a sync.Once or the harness uses it before the nodes do, as with a registry.
+//   - It has a sync.Once, or a lock that is not behind a pointer.
+//   - Its initializer is long, has a loop, may make more than 256 elements, names a variable that is no number or
+//     string, or calls a function of the standard library other than a constructor such as list.New.
+//   - Only code that is not rewritten writes to values of its type, as fmt.Fprint does to a buffer in an io.Writer.
 package determine

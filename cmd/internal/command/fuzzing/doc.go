@@ -25,8 +25,8 @@
 //
 // The flag -x serves to measure a part of the search.
 //
-// For a cluster, "-x without" takes the names of the mutators and rules in docs/internals/search.md. For nodes it
-// takes rare, chains, favorites, accepted and lies.
+// For a cluster, "-x without" takes the names of mutators and rules; docs/internals/search.md says where they are
+// listed. For nodes it takes rare, chains, favorites and accepted.
 //
 // In "-x feedback", archive means returning to known states, and pairs means pairs of the values of a set. With
 // that flag, nodes are searched as bytes. For a cluster, only feedback=none has an effect. With -engine afl it
