@@ -8,4 +8,4 @@ require (
 	golang.org/x/net v0.62.0
 )
 
-replace github.com/ijongo/ijongo/runtime => ../../../runtime
+replace github.com/ijongo/ijongo/runtime => ../../../../runtime

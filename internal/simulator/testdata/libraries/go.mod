@@ -33,4 +33,4 @@ require (
 	modernc.org/memory v1.12.1 // indirect
 )
 
-replace github.com/ijongo/ijongo/runtime => ../../../runtime
+replace github.com/ijongo/ijongo/runtime => ../../../../runtime

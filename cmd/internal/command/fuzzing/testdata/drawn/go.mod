@@ -4,4 +4,4 @@ go 1.26.0
 
 require github.com/ijongo/ijongo/runtime v0.0.0
 
-replace github.com/ijongo/ijongo/runtime => ../../../../../runtime
+replace github.com/ijongo/ijongo/runtime => ../../../../../../runtime
