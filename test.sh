@@ -164,7 +164,9 @@ stage_docker() {
 	if [ -z "${IMAGE:-}" ]; then
 		sudo=
 		[ "$(id -u)" = 0 ] || sudo=sudo
-		$sudo env GOROOT="$GOROOT" testdata/docker/image.sh "$own"
+		cache=${XDG_CACHE_HOME:-$HOME/.cache}/ijongo-tests
+		mkdir -p "$cache"
+		$sudo env GOROOT="$GOROOT" testdata/docker/image.sh "$own" "$cache/bookworm.tar"
 	fi
 	TEST_IMAGE=${IMAGE:-$own} TEST_VOLUME=$own \
 		go test -tags docker -vet=off -count=1 -timeout 60m -parallel $busy -run '^TestDocker$' ./cmd/ijongo -whole="${WHOLE:-false}"
@@ -182,10 +184,12 @@ stage_slow() {
 	simulated 0 net/http # as ijongo fuzz builds it
 	simulated "$(go env CGO_ENABLED)" -trimpath=false net/http # as ijongo test builds it
 	dirs=$(declaring '\w+_Slow\(')
+	# Only these slow tests are about goroutines that work together. The others compute, or wait for a program.
+	concurrent='/cmd/internal/(campaign|flake|fleet)'
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
-	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race -run '_Slow$' >&2 |
-		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" -run '_Slow$'
+	run_tests "$(grep -E "$concurrent" <<<"$dirs")" -race -run '_Slow$' >&2 |
+		run_tests "$(grep -vE "$concurrent" <<<"$dirs")" -run '_Slow$'
 }
 
 # This runs the stage tests again, and prints its slowest tests and scripts.
