@@ -18,7 +18,7 @@ require (
 	github.com/creack/pty v1.1.24
 	github.com/dave/dst v0.28.0
 	github.com/go-json-experiment/json v1.27.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20270105155517-9444b66680f5
+	github.com/ijongo/ijongo/runtime v0.0.0-20270105181307-34ce82d60835
 	github.com/johannesboyne/gofakes3 v1.2.0
 	github.com/rogpeppe/go-internal v1.16.0
 	golang.org/x/mod v0.44.0
