@@ -184,12 +184,10 @@ stage_slow() {
 	simulated 0 net/http # as ijongo fuzz builds it
 	simulated "$(go env CGO_ENABLED)" -trimpath=false net/http # as ijongo test builds it
 	dirs=$(declaring '\w+_Slow\(')
-	# Only these slow tests are about goroutines that work together. The others compute, or wait for a program.
-	concurrent='/cmd/internal/(campaign|flake|fleet)'
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
-	run_tests "$(grep -E "$concurrent" <<<"$dirs")" -race -run '_Slow$' >&2 |
-		run_tests "$(grep -vE "$concurrent" <<<"$dirs")" -run '_Slow$'
+	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race -run '_Slow$' >&2 |
+		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" -run '_Slow$'
 }
 
 # This runs the stage tests again, and prints its slowest tests and scripts.
