@@ -9,7 +9,7 @@ import (
 	"unicode"
 )
 
-// A grid prints rows in columns. A row with a single entry is a heading, below which the columns begin anew.
+// A grid prints rows in columns. A row with a single entry is a heading, below which the columns are aligned again.
 type grid struct{ rows [][]string }
 
 func (g *grid) row(entries ...string) {

@@ -105,7 +105,7 @@ const DefaultTimeout = 10 * time.Second
 // DefaultMemLimit is the memory of a process if the user sets no limit.
 const DefaultMemLimit = 2 << 30
 
-// convertedMasks returns [wire.Config.Masks]. Each process needs it anew, because a search may rewrite the file.
+// convertedMasks returns [wire.Config.Masks]. It reads the file for each process, since a search may rewrite it.
 func (t Target) convertedMasks() string {
 	stored, err := textfile.Read(filepath.Join(t.Dir, wire.MasksFile(t.Name)), textfile.MaxSize)
 	if err != nil {
