@@ -92,6 +92,9 @@ type Annotation struct {
 	From    Origin `json:",omitempty"` // empty for a directive and for a declared one
 	Clauses
 
+	// Guard has the parts of the clause if that && joins, if the annotation reports them with [Miss].
+	Guard []string `json:",omitempty"`
+
 	// Of an eventually, whose Pos is that of an antecedent:
 	Within      time.Duration `json:",omitempty"`
 	Survives    Survival      `json:",omitempty"`

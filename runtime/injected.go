@@ -23,6 +23,7 @@ type Injected struct {
 	Declares    bool         // whether code of the program uses this package by itself
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
+	Suspicions  []Suspicion  // the sequences of places
 	Guessed     bool         // the groups stand in for annotations
 	Dictionary  []string     // the constants that the code compares with
 

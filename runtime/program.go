@@ -43,6 +43,9 @@ func (r *registry) load() {
 		}
 	}
 	r.injected = r.groups
+	for i := range injected.Suspicions {
+		r.addSuspicion(&injected.Suspicions[i])
+	}
 }
 
 // add adds an item whose bins come next.
@@ -140,8 +143,9 @@ func (r *registry) allGroups() []*Group {
 	return r.groups
 }
 
-// forget forgets the instances of all groups.
+// forget forgets the instances of all groups, and the attempts of suspicions.
 func (r *registry) forget() {
+	matcher.clear()
 	for _, g := range r.allGroups() {
 		g.forget()
 	}

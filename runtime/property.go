@@ -51,6 +51,10 @@ func (r *registry) addProperty(id ID, a Annotation) {
 		return
 	}
 	propertyBin[id] = uint32(len(r.owner))
+	if len(a.Guard) > 0 {
+		missedBin[id] = uint32(len(r.owner) + len(bins))
+		bins = append(bins, missedBins("", a.Guard)...)
+	}
 	r.add(Item{
 		Kind: string(a.Verb), Package: a.Package, Name: a.Name, Key: a.Key, Expr: a.Expr, Pos: a.Pos,
 		Bins: bins, First: len(r.owner), Clauses: a.Clauses,
