@@ -25,6 +25,9 @@ type Guide interface {
 	// Visit is called when a node visits a state. For a [states.Lasting] topic, it is called only when the node's value
 	// changes. It may call [World.Strike].
 	Visit(s *states.State, node int)
+	// Advance is called when a node takes the run further along a suspicion. If it does so at an annotation, Visit
+	// usually follows.
+	Advance(a ijon.Advance, node int)
 	// Delays reports whether the guide wants to hear of locks and channels in this run.
 	Delays() bool
 	// Pass is like Visit for a place, and may call [World.StrikeAt].

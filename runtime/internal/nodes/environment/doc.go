@@ -8,6 +8,8 @@
 // no faults and the checks of liveness have to come true. A node acts only when the world calls it (process.go).
 // A step can wait for a protocol state (trigger.go), and a search can add steps while the run goes on (course.go).
 //
+// The annotations that nodes pass, and the events of the world, are matched with suspicions (passage.go).
+//
 // The work of a node takes time (work.go), and the world can hold it in the middle of that work (hold.go): during a
 // sync, at a lock or a channel (place.go), or in a callback (trouble.go). Other events go on meanwhile (inbox.go).
 //

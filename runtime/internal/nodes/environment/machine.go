@@ -82,6 +82,7 @@ func (m *machine) start() bool {
 	m.hasExited = false
 	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
 	m.trace("starts")
+	m.w.happen(course.Only(m.id), ijon.PlaceStart)
 	sharing.Restart(m.id)
 	m.run(task{kind: starting})
 	return true
@@ -171,6 +172,7 @@ func (m *machine) crash(c course.Crash) {
 	if ijon.Tracing() {
 		m.traceCrash(c, lost, losses)
 	}
+	m.noteCrash(c)
 	p.endSockets(c)
 	p.ended = true
 	m.process = nil

@@ -282,5 +282,6 @@ func (w *World) release(senders, receivers course.Set, kind string) bool {
 			}
 		}
 	}
+	w.noteHeal()
 	return changed
 }

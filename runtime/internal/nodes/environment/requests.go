@@ -97,6 +97,7 @@ func (w *World) request(m *machine, op, args int) bool {
 	if ijon.Tracing() {
 		m.traceRequest(r)
 	}
+	w.noteRequest(ijon.PlaceRequest, m.id, r.ID)
 	if m.isBusy() || len(m.backlog) > 0 {
 		m.backlog = append(m.backlog, backlogged{at: m.clock, request: r})
 	} else {
@@ -136,6 +137,7 @@ func (p *Process) markAnswered(id uint64) *request {
 	if r != nil {
 		r.outcome = answered
 		p.machine.w.Tally.Ops[r.op].Answered++
+		p.machine.w.noteRequest(ijon.PlaceAnswer, p.ID(), id)
 	}
 	return r
 }

@@ -69,7 +69,11 @@ func (w *World) take(s course.Step) bool {
 		}
 		return w.disturb(s)
 	case course.Hold, course.Block, course.Partition:
-		return w.cut(s)
+		isCut := w.cut(s)
+		if isCut {
+			w.notePartition(s.Nodes, s.To)
+		}
+		return isCut
 	case course.Reset:
 		return w.resetStreams(s)
 	case course.Release:

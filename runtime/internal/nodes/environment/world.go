@@ -80,6 +80,7 @@ type World struct {
 	watch   watch          // counts the visits for which triggers wait
 	endings []ending       // the scheduled ends of faults, the earliest first
 
+	passages passages
 	troubles []trouble
 	liars    liars
 	deeds    uint64 // counts what nodes send, write, sync and decide, and the changes of their states
@@ -165,6 +166,8 @@ func (w *World) oversee(seed uint64, play func()) {
 	defer ijon.OnFail(nil)
 	ijon.Run{}.OnViolation(w.passesAnnotation)
 	defer ijon.Run{}.OnViolation(nil)
+	ijon.Run{}.OnPassage(w.onPassage)
+	defer ijon.Run{}.OnPassage(nil)
 	if w.LongestEvent > 0 {
 		draw.OnIterations = w.onIterations
 		defer func() { draw.OnIterations = nil }()
@@ -258,6 +261,7 @@ func (w *World) reset() {
 	w.watch.stepsOver = false
 	w.watch.delay = 0
 	w.watch.hasDelayed = false
+	w.passages = passages{}
 	w.troubles = w.troubles[:0]
 	w.work = timesheet{}
 	w.series = series{}
