@@ -88,6 +88,7 @@ type Outcome struct {
 	Cost    wire.Cost     // the executor sets the limit, and the kind of a drawn run
 	Overrun *Overrun      // it has passed that limit
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
+	Traits  []wire.Trait  // each once; the next run may reuse the list
 
 	Mutants []ijon.MutantUse // by number
 
