@@ -3,7 +3,9 @@ package annot
 import "regexp"
 
 // IsCheck reports whether the directive can fail a run.
-func (d *Directive) IsCheck() bool { return d.Verb.checks() || d.Never != nil }
+func (d *Directive) IsCheck() bool {
+	return d.Verb.checks() || d.Never != nil || d.Suspicion != nil && d.Suspicion.Never
+}
 
 func (v Verb) checks() bool { return v == Always || v == Agree || v == Unreachable || v == Eventually }
 
@@ -12,7 +14,7 @@ var neverClause = regexp.MustCompile(`;\s*never\b`)
 // meansCheck reports whether the text of a directive, from VERB on, is meant as a check. It need not parse.
 func meansCheck(text string) bool {
 	verb := Verb(verbWord(text))
-	return verb.checks() || verb.Member() && neverClause.MatchString(text)
+	return verb.checks() || verb.member() && neverClause.MatchString(text)
 }
 
 // meansCheck reports whether a directive or a near miss is meant as a check.

@@ -41,7 +41,7 @@ var clauses = []clauseRule{
 	{"bins", "bins BINS", []Verb{Point}, "lists the [bins of a point](coverage-language.md#points)"},
 	{"other", "other", []Verb{Point}, "adds a bin for all remaining values"},
 	{"ignore", "ignore BINS", outVerbs, "excludes values, combinations or transitions from coverage"},
-	{"never", "never BINS", outVerbs, "fails the run if one of these values, combinations or transitions occurs"},
+	{"never", "never BINS", outVerbs, "fails the run if one of these values, combinations or transitions occurs. On a suspicion it has no BINS"},
 }
 
 // isFor reports whether the clause is meant for a verb, which may still refuse it.
@@ -70,16 +70,19 @@ func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[str
 		p.errorf(word.off, didYouMean(word.text(), "clauses", texts(clauses, func(c clauseRule) string { return c.name })), "unknown clause %s", word.text())
 	case rule.verb.Control():
 		p.errorf(word.off, "leave it out", "%s takes no clauses", rule.verb)
-	case rule.refuses(c.name) != "":
-		p.errorf(word.off, "leave it out", "%s takes no %s: %s", rule.verb, c.name, rule.refuses(c.name))
-	case !c.isFor(rule.verb):
-		p.errorf(word.off, "leave it out: it is for "+strings.Join(texts(c.verbs, func(v Verb) string { return string(v) }), ", "), "%s takes no %s", rule.verb, c.name)
 	case given[c.name]:
 		hint := "leave one out"
 		if c.name == "if" || c.name == "until" {
 			hint = "join the conditions"
 		}
 		p.errorf(word.off, hint, "clause %s is given twice", c.name)
+	case d.Suspicion != nil:
+		given[c.name] = true
+		p.suspicionClause(d, c, seg)
+	case rule.refuses(c.name) != "":
+		p.errorf(word.off, "leave it out", "%s takes no %s: %s", rule.verb, c.name, rule.refuses(c.name))
+	case !c.isFor(rule.verb):
+		p.errorf(word.off, "leave it out: it is for "+strings.Join(texts(c.verbs, func(v Verb) string { return string(v) }), ", "), "%s takes no %s", rule.verb, c.name)
 	default:
 		given[c.name] = true
 		p.clauseValue(d, c, seg.from(1), word.off)

@@ -19,11 +19,12 @@ type Comment struct {
 // alone what only looks like one.
 func Comments(fset *token.FileSet, file *ast.File, src []byte) []Comment {
 	p := &parser{file: fset.File(file.FileStart), src: src}
+	l := newLocator(p, file)
 	var list []Comment
 	for _, c := range p.find(file) {
 		if s, ok := c.directive(); ok {
 			s = trim(src, s)
-			list = append(list, Comment{p.position(c.off), c.off, p.end(&c), string(src[s.lo:s.hi]), p.directive(s)})
+			list = append(list, Comment{p.position(c.off), c.off, p.end(&c), string(src[s.lo:s.hi]), l.parse(&c, s)})
 		}
 	}
 	return list

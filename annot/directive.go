@@ -14,7 +14,7 @@ type Directive struct {
 	Pos  token.Position // of the comment, or of VERB in a sidecar file
 	Verb Verb
 	Name string // empty when the annotation is keyed by its site
-	Args []Expr // empty for cover and its like
+	Args []Expr // empty for reachable and its like
 	Text string // as written, from VERB on
 
 	If    *Expr  // guard; nil when absent
@@ -37,7 +37,9 @@ type Directive struct {
 	Other  bool         // of a point: one more bin for what is in none
 	Cross  []Term       // of a cross: two or more
 	Trans  *Transitions // of a trans
-	Seq    *Sequence    // of a seq
+	Seq    *Sequence    // of the seq of a group
+
+	Suspicion *Suspicion // of any other seq
 
 	Unusual *Unusual // of a buggify
 
@@ -85,6 +87,16 @@ type Expr struct {
 
 // Part is the text of a node in e.Node.
 func (e *Expr) Part(n ast.Node) string { return e.Text[n.Pos()-e.start : n.End()-e.start] }
+
+// Conjuncts returns the operands of && in a condition, in their order.
+func (e *Expr) Conjuncts() []ast.Expr { return conjuncts(e.Node) }
+
+func conjuncts(n ast.Expr) []ast.Expr {
+	if and, ok := ast.Unparen(n).(*ast.BinaryExpr); ok && and.Op == token.LAND {
+		return append(conjuncts(and.X), conjuncts(and.Y)...)
+	}
+	return []ast.Expr{n}
+}
 
 // Position is the file, line and byte column of a position in e.Node. An
 // invalid pos gives the start of the expression. What Substitute put in has

@@ -48,12 +48,38 @@ func (l *locator) comment(c *comment) *Placed {
 		}
 		return nil
 	}
-	d := l.directive(s)
+	d := l.parse(c, s)
 	if d == nil {
 		return nil
 	}
 	d.Pos = l.position(c.off)
 	return l.place(d, c)
+}
+
+// parse parses the directive of a comment, whose meaning may depend on a group above it. Call it in the order of the
+// source.
+func (l *locator) parse(c *comment, s span) *Directive {
+	switch Verb(verbWord(l.text(trim(l.src, s)))) {
+	case Group: // even if it has an error, which should not bring others
+		l.grouped[l.blockOf(c)] = true
+	case Seq:
+		block := l.blockOf(c)
+		l.ungrouped = block == nil || !l.grouped[block]
+	}
+	return l.directive(s)
+}
+
+// blockOf returns the statement list that a comment belongs to, or nil.
+func (l *locator) blockOf(c *comment) ast.Node {
+	if fn := l.docs[c.group]; fn != nil && fn.Body != nil {
+		return fn.Body
+	}
+	path := l.path(l.file.Pos(c.off))
+	block, label := l.statementList(path, c)
+	if label {
+		_, block = outermostLabel(path)
+	}
+	return block
 }
 
 func (p *parser) warnf(off int, hint, format string, args ...any) {

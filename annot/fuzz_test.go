@@ -108,7 +108,7 @@ func checkGroups(t *testing.T, placed []*annot.Placed) {
 	of, errs := annot.Groups(placed)
 	members, watches := 0, 0
 	for _, p := range placed {
-		if p.Verb.Member() {
+		if p.IsMember() {
 			members++
 			if p.Watch != nil && p.Group == "" {
 				watches++

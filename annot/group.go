@@ -10,7 +10,7 @@ import (
 // the same function. The function's doc comment is the beginning of its list. A
 // point or trans on a field that names no group is missing from the result: it
 // belongs to a group that its type has for itself. One without a group is an
-// error, and missing too.
+// error, and missing too. So is a suspicion, but without an error.
 func Groups(placed []*Placed) (of map[*Directive]string, errs Errors) {
 	r := newGrouping()
 	nearest := map[ast.Node]string{} // by statement list
@@ -18,7 +18,7 @@ func Groups(placed []*Placed) (of map[*Directive]string, errs Errors) {
 		switch {
 		case p.Verb == Group:
 			nearest[p.Block] = p.Name
-		case p.Verb.Member():
+		case p.IsMember():
 			r.add(p.Directive, nearest[p.Block], p.Place == OnField)
 		}
 	}
@@ -39,7 +39,7 @@ func (p *SidecarPackage) Groups() (of map[*Directive]string, errs Errors) {
 		switch {
 		case d.Verb == Group:
 			nearest = d.Name
-		case d.Verb.Member():
+		case d.IsMember():
 			r.add(d, nearest, slices.Contains(watches, d))
 		}
 	}
@@ -66,6 +66,10 @@ func (r *grouping) add(d *Directive, nearest string, watch bool) {
 		if name == "" { // a cross
 			name = "C = …"
 		}
-		r.errs = append(r.errs, &Error{Pos: d.Pos, Msg: string(d.Verb) + " belongs to no group", Hint: "write group G above it, or " + string(d.Verb) + " G." + name})
+		hint := "write group G above it, or " + string(d.Verb) + " G." + name
+		if d.Verb == Seq {
+			hint += "; " + PlacesHint
+		}
+		r.errs = append(r.errs, &Error{Pos: d.Pos, Msg: string(d.Verb) + " belongs to no group", Hint: hint})
 	}
 }

@@ -31,6 +31,9 @@ func (t tok) isRange() bool { return t.tok == token.ELLIPSIS && t.lit != "" }
 // isAt reports whether the token is the @ before an instance letter.
 func (t tok) isAt() bool { return t.tok == token.ILLEGAL }
 
+// endsOperand reports whether an expression can end with the token.
+func (t tok) endsOperand() bool { return t.tok.IsLiteral() || nesting[t.tok] < 0 }
+
 // scan splits a span into Go tokens, and the .. and the @ of the language. The
 // semicolon that the scanner adds at the end of the line is not among them. A
 // scan error or a comment stops it: what follows could not be split reliably.
@@ -165,6 +168,13 @@ func (s segment) from(i int) segment {
 	}
 	return segment{span{s.toks[i].off, s.hi}, s.toks[i:]}
 }
+
+// to is a segment without its i-th token and what follows it.
+func (s segment) to(i int) segment { return segment{span{s.lo, s.from(i).lo}, s.toks[:i]} }
+
+func (s segment) begins(kind token.Token) bool { return len(s.toks) > 0 && s.toks[0].tok == kind }
+
+func (s segment) beginsWord(word string) bool { return s.begins(token.IDENT) && s.toks[0].lit == word }
 
 // start returns the offset at which a segment begins, after any white space.
 func (p *parser) start(s segment) int { return trim(p.src, s.span).lo }

@@ -211,7 +211,7 @@ func (p *parser) standing(d *Directive, field bool) bool {
 		p.errorf(d.argOff, findVerb(string(Point)).usage(), "point needs a name and a value; only on a struct field it is about the field")
 	case d.Verb == Trans && d.Name == "" && !field:
 		p.errorf(d.argOff, findVerb(string(Trans)).usage(), "trans needs the name of a point; only on a struct field it is about the field")
-	case d.Verb.Member() && len(d.By) > 0 && !own:
+	case d.Verb.member() && len(d.By) > 0 && !own:
 		p.errorf(d.byOff, "leave it out", "%s takes no by: its group has it", d.Verb)
 	case d.Verb == Trans && d.If != nil && !own:
 		p.errorf(d.ifOff, "leave it out", "trans takes no if: its group and point have it")

@@ -60,5 +60,9 @@ func cutColon(rest string, spaced bool) (after string, colon bool) {
 // parses reports whether text is a complete directive, from VERB on.
 func parses(text string) bool {
 	p := newParser("", []byte(text))
+	if p.directive(span{0, len(text)}) != nil {
+		return true
+	}
+	p.ungrouped = true
 	return p.directive(span{0, len(text)}) != nil
 }

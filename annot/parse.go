@@ -13,6 +13,8 @@ type parser struct {
 	errs Errors
 
 	joined *joined // of a sidecar, whose offsets are those of the joined text
+
+	ungrouped bool // no group stands above the directive, so a seq without G. is a suspicion
 }
 
 func (p *parser) position(off int) token.Position {
@@ -107,7 +109,13 @@ func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
 		if len(seg.toks) > 0 {
 			p.errorf(seg.toks[0].off, "write "+string(d.Verb), "%s stands alone", d.Verb)
 		}
-	case Cover, Reachable, Unreachable, Eventually, Fulfill, Waive:
+	case Cover:
+		if len(seg.toks) > 1 && seg.toks[1].tok == token.ASSIGN {
+			p.values(d, rule, seg)
+		} else {
+			p.nameAlone(d, rule, seg)
+		}
+	case Reachable, Unreachable, Eventually, Fulfill, Waive:
 		p.nameAlone(d, rule, seg)
 	case Buggify:
 		p.buggify(d, rule, seg)
@@ -141,6 +149,8 @@ func (p *parser) values(d *Directive, rule *verbRule, seg segment) {
 		count := "one argument"
 		if rule.min != 1 {
 			count = fmt.Sprintf("%d arguments", rule.min)
+		} else if rule.max > 1 {
+			count = fmt.Sprintf("up to %d values", rule.max)
 		}
 		p.errorf(p.firstSurplus(args, rule.max), rule.usage(), "%s takes %s, found %d", rule.verb, count, n)
 		return

@@ -142,7 +142,7 @@ func (p *parser) arrows(seg segment) (parts []segment, ops []SeqOp, ok bool) {
 	depth, first, lo, op := 0, 0, seg.lo, OpNone
 	for i, t := range seg.toks {
 		depth += nesting[t.tok]
-		if depth != 0 || i+1 == len(seg.toks) || seg.toks[i+1].tok != token.GTR || seg.toks[i+1].off != t.off+len(t.text()) {
+		if depth != 0 || t.endsOperand() || i+1 == len(seg.toks) || seg.toks[i+1].tok != token.GTR || seg.toks[i+1].off != t.off+len(t.text()) {
 			continue
 		}
 		next, isArrow := map[token.Token]SeqOp{token.TILDE: OpLater, token.ASSIGN: OpNext}[t.tok]
@@ -156,8 +156,11 @@ func (p *parser) arrows(seg segment) (parts []segment, ops []SeqOp, ok bool) {
 	return append(parts, segment{span{lo, seg.hi}, seg.toks[first:]}), append(ops, op), true
 }
 
-// seq parses [G.]S: EV ~> EV => !EV ~> EV.
+// seq parses [G.]S: EV ~> EV => !EV ~> EV, or a suspicion.
 func (p *parser) seq(d *Directive, rule *verbRule, seg segment) {
+	if namesGroup := len(seg.toks) > 1 && seg.toks[1].tok == token.PERIOD; p.ungrouped && !namesGroup {
+		d.Suspicion = new(Suspicion)
+	}
 	colon := seg.topLevel(token.COLON)
 	if colon < 0 {
 		p.errorf(d.argOff, rule.usage(), "seq needs a name and a colon")
@@ -170,6 +173,14 @@ func (p *parser) seq(d *Directive, rule *verbRule, seg segment) {
 	off := p.start(seg)
 	parts, ops, ok := p.arrows(seg)
 	if !ok {
+		return
+	}
+	if d.Suspicion != nil {
+		p.stages(d.Suspicion, parts, ops)
+		return
+	}
+	if i := slices.IndexFunc(parts, segment.readsAsStage); i >= 0 {
+		p.errorf(p.start(parts[i]), PlacesHint, "the seq of a group has conditions, and this is a stage")
 		return
 	}
 	if len(parts) > maxSamples {

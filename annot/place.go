@@ -14,21 +14,22 @@ import (
 type Place int
 
 // The places. The first four are positions in a statement list. At the last
-// three nothing is inserted.
+// four nothing is inserted.
 const (
-	Before  Place = iota // on a line of its own, in front of the statement Placed.Before
-	End                  // on a line of its own, last in its statement list
-	After                // after the statement Placed.After, on the same line
-	First                // after the { or the colon that opens the list, on the same line
-	Entry                // doc comment: when the function is entered
-	Exit                 // doc comment: whenever the function returns; a group and what belongs to it, unless they say entry
-	InFunc               // doc comment of a function: about the whole of it
-	InFile               // above the package clause: about the whole file
-	OnField              // doc comment of a struct field or after it: a watch
+	Before   Place = iota // on a line of its own, in front of the statement Placed.Before
+	End                   // on a line of its own, last in its statement list
+	After                 // after the statement Placed.After, on the same line
+	First                 // after the { or the colon that opens the list, on the same line
+	Entry                 // doc comment: when the function is entered
+	Exit                  // doc comment: whenever the function returns; a group and what belongs to it, unless they say entry
+	InFunc                // doc comment of a function: about the whole of it
+	InFile                // above the package clause: about the whole file
+	OnField               // doc comment of a struct field or after it: a watch
+	Anywhere              // of a suspicion, whose position has no meaning
 )
 
 func (p Place) String() string {
-	return [...]string{"before", "end", "after", "first", "entry", "exit", "function", "file", "field"}[p]
+	return [...]string{"before", "end", "after", "first", "entry", "exit", "function", "file", "field", "anywhere"}[p]
 }
 
 // Placed is a directive with the place in the file where it takes effect.
@@ -89,10 +90,11 @@ type locator struct {
 	docs      map[*ast.CommentGroup]*ast.FuncDecl
 	fields    map[*ast.CommentGroup]*Watched
 	preambles map[*ast.CommentGroup]bool // C code above import "C"
+	grouped   map[ast.Node]bool          // the statement lists that have had a group so far
 }
 
 func newLocator(p *parser, file *ast.File) *locator {
-	l := &locator{p, file, make(map[*ast.CommentGroup]*ast.FuncDecl), make(map[*ast.CommentGroup]*Watched), make(map[*ast.CommentGroup]bool)}
+	l := &locator{p, file, make(map[*ast.CommentGroup]*ast.FuncDecl), make(map[*ast.CommentGroup]*Watched), make(map[*ast.CommentGroup]bool), make(map[ast.Node]bool)}
 	for _, decl := range file.Decls {
 		if fn, ok := decl.(*ast.FuncDecl); ok && fn.Doc != nil {
 			l.docs[fn.Doc] = fn
@@ -122,6 +124,8 @@ func newLocator(p *parser, file *ast.File) *locator {
 // place returns nil when it reported something.
 func (l *locator) place(d *Directive, c *comment) *Placed {
 	switch fn := l.docs[c.group]; {
+	case d.Suspicion != nil && !l.preambles[c.group]:
+		return &Placed{Directive: d, Place: Anywhere, Offset: c.off}
 	case d.Verb == Skip:
 		return l.skip(d, c, fn)
 	case l.fields[c.group] != nil:
@@ -191,7 +195,7 @@ func (l *locator) skip(d *Directive, c *comment, fn *ast.FuncDecl) *Placed {
 // code is, and not when it runs, is all that off and on are about; and what
 // belongs to a group runs where that is sampled.
 func (l *locator) reachable(pl *Placed, c *comment, list []ast.Stmt) *Placed {
-	if pl.Verb.Control() || pl.Verb.Member() || pl.Sample != nil {
+	if pl.Verb.Control() || pl.Verb.member() || pl.Sample != nil {
 		return pl
 	}
 	if end := EndedBy(list[:pl.Index]); end != "" {
@@ -212,7 +216,7 @@ func (l *locator) inDoc(d *Directive, c *comment, fn *ast.FuncDecl) *Placed {
 	}
 	if d.At == AtNone {
 		d.At = AtEntry
-		if d.Verb == Group || d.Verb.Member() {
+		if d.Verb == Group || d.Verb.member() {
 			d.At = AtExit
 		}
 	}

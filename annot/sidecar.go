@@ -30,6 +30,7 @@ import (
 //	quiet TYPE.METHOD
 //	skip FUNC, or skip FILE.go
 //	deterministic on|off
+//	seq NAME: STAGE ~> STAGE, which needs no package line
 //
 // The first line says the version of the format. Blank lines and lines that
 // begin with # mean nothing; a # further on in a line is no comment. A line that ends in a
@@ -41,7 +42,20 @@ type Sidecar struct {
 	Modules  []*SidecarModule
 	Packages []*SidecarPackage
 
+	Suspicions []SidecarSuspicion
+
 	firstLines map[int]int // see FirstLine
+}
+
+// Directives are those of all packages, and then the suspicions.
+func (s *Sidecar) Directives() (list []*Directive) {
+	for _, p := range s.Packages {
+		list = append(list, p.Directives()...)
+	}
+	for _, line := range s.Suspicions {
+		list = append(list, line.Directive)
+	}
+	return list
 }
 
 // A SidecarModule is a module line.
@@ -141,7 +155,7 @@ type Omission struct {
 }
 
 // sidecarLines are the kinds of line that are supported, but for the version.
-var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic", "const"}
+var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic", "const", "seq"}
 
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
 // from the result. Positions are those in the text as UTF-8, without a byte order mark.
@@ -207,6 +221,8 @@ func (p *sidecarParser) line(s span) {
 		p.deterministic(s, words[1:])
 	case "after":
 		p.after(s, rest)
+	case "seq":
+		p.suspicion(s)
 	case "watch":
 		p.watch(s, rest)
 	default:

@@ -1,5 +1,7 @@
 package annot
 
+import ijon "github.com/ijongo/ijongo/runtime"
+
 // A Verb is the kind of an annotation.
 type Verb string
 
@@ -74,7 +76,7 @@ var verbs = []verbRule{
 	{StrDist, "[NAME =] A, B", 2, 2, "", "keeps the run in which A and B have the longest common prefix"},
 	{StackMax, "[NAME =] X", 1, 1, byStack, "is like `max`, with a record for each call stack"},
 	{StackMin, "[NAME =] X", 1, 1, byStack, "is like `min`, with a record for each call stack"},
-	{Cover, "NAME", 0, 0, byName, "names a place in the code, which reports count and at which the search injects faults"},
+	{Cover, "NAME [= X {, Y}]", 1, ijon.MaxValues, byName, "names a place in the code, which reports count and at which the search injects faults. Only [suspicions](suspicions.md) see the values"},
 	{Always, "[NAME =] COND", 1, 1, byName, "fails the run if COND is false, and shows the operands of COND"},
 	{Agree, "[NAME =] X {, Y}", 1, many, "", "fails the run if X has two values for the same `by` key, and shows both"},
 	{Eventually, "NAME ; within DURATION", 0, 0, "", "opens an obligation: the run fails unless a `fulfill` follows in time"},
@@ -89,7 +91,7 @@ var verbs = []verbRule{
 	{Point, "[G.]P = X", 1, 1, "", "divides the values of X into bins"},
 	{Cross, "[[G.]C =] P*Q {*R}", 1, 1, byGroup, "has a bin for each combination of the bins of its points"},
 	{Trans, "[G.]P: all, or [G.]P: A=>B {, C=>D}", 1, 1, "", "has a bin for each change of P between two samples, or with `P: A=>B {, C=>D}` for the listed changes"},
-	{Seq, "[G.]S: EV ~> EV {=> EV}", 1, 1, byGroup, "has a bin for each stage of a sequence of conditions"},
+	{Seq, "[G.]S: EV ~> EV {=> EV}", 1, 1, byGroup, "has a bin for each stage of a sequence of conditions. Without a group it is a [suspicion](suspicions.md), a sequence of places"},
 	{Off, "alone", 0, 0, "", "excludes the code up to the next `on`, or to the end of the block"},
 	{On, "alone", 0, 0, "", "ends an `off`"},
 	{Skip, "alone", 0, 0, "", "excludes a function or a file"},
@@ -101,7 +103,7 @@ func (r *verbRule) refuses(clause string) string {
 	switch {
 	case clause == "by":
 		return r.keyed
-	case clause == "at" && r.verb.Member():
+	case clause == "at" && r.verb.member():
 		return "it is evaluated where its group is sampled"
 	case clause == "if" && (r.verb == Cross || r.verb == Seq):
 		return "its group and points have it"
@@ -112,8 +114,8 @@ func (r *verbRule) refuses(clause string) string {
 // Control reports whether v says where to instrument and is no annotation.
 func (v Verb) Control() bool { return v == Off || v == On || v == Skip }
 
-// Member reports whether a directive of verb v belongs to a group.
-func (v Verb) Member() bool { return v == Point || v == Cross || v == Trans || v == Seq }
+// member reports whether a directive of verb v belongs to a group, unless it is a suspicion.
+func (v Verb) member() bool { return v == Point || v == Cross || v == Trans || v == Seq }
 
 // nameless reports whether a verb has nothing to be reported by: X = Y after
 // it would look like an assignment and be one of a name that nobody sees.

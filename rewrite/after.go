@@ -29,7 +29,7 @@ func (prog *program) planAfter(p *pkg, line *annot.AfterStmt, group string) anno
 	if err != nil {
 		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
 	}
-	if line.Directive.Verb.Member() {
+	if line.Directive.IsMember() {
 		return prog.join(p, line.Directive, group, nil)
 	}
 	matches := statements(prog.Fset, fn, want)

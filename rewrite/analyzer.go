@@ -16,7 +16,7 @@ import (
 // Analyzer reports what is wrong with the directives of a package, warnings
 // too. It sees one package at a time: calls of functions of other packages
 // that are not in the standard library pass as reading, an eventually may lack its
-// fulfill, and sidecars are not looked at. A strict Plan sees all.
+// fulfill, a stage may name what it does not see, and sidecars are not looked at. A strict Plan sees all.
 var Analyzer = &analysis.Analyzer{
 	Name: "ijon",
 	Doc:  "check //ijon: directives\n\nReports directives that ijongo would not inject: misspelt, in a wrong place, or with an expression that does not type-check.",
@@ -37,11 +37,13 @@ func analyze(pass *analysis.Pass) (any, error) {
 		f := &file{pkg: p, name: tok.Name(), Buffer: edit.Buffer{Src: src}, ast: tree, tok: tok}
 		p.files = append(p.files, f)
 	}
+	prog.foreseeStages()
 	for _, f := range p.files {
 		errs = append(errs, prog.planFile(f)...)
 	}
 	errs = append(errs, prog.groups.Resolve(prog.Program)...)
 	errs = append(errs, prog.annotations.checkActions()...)
+	errs = append(errs, prog.planSuspicions()...)
 	errs = append(errs, prog.planWrites()...)
 	for _, name := range goFiles(pass.IgnoredFiles) {
 		faults, err := prog.leftOut(name, notInBuild)

@@ -11,7 +11,10 @@ import (
 // statement makes the Go statement of a directive and registers its annotation.
 // Level is that of a ctx. It is empty when there are errors, or the directive needs none.
 func (prog *program) statement(f *file, at expr.Spot, d *annot.Directive, level int, exit bool) (string, annot.Errors) {
-	from := origin{prog.annotations, f.pkg.PkgPath, at.Func, prog.At(d.Pos)}
+	from := origin{annotations: prog.annotations, pkg: f.pkg, fn: at.Func, pos: prog.At(d.Pos)}
+	if isInSidecar := d.Pos.Filename != f.name; isInSidecar && at.In != nil && (d.Goal != "" || from.IsStage(d)) {
+		from.code = []string{prog.At(prog.Fset.PositionFor(at.Pos, f.cgo != nil))}
+	}
 	if d.Verb == annot.Buggify && d.Unusual.Variable == nil {
 		return "", prog.planDecision(f, at, from, d)
 	}

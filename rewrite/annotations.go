@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/token"
 	"regexp"
+	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
@@ -19,6 +20,7 @@ type annotations struct {
 	injected map[token.Position]bool // directives that have an ID
 
 	implications []*implication
+	stages       []annot.Stage // of all suspicions
 }
 
 // annotation is one annotation of the program: what the manifest and the layout
@@ -27,6 +29,10 @@ type annotation struct {
 	Annotation
 	first   token.Position // where it was seen first
 	meaning string
+
+	isNamed bool         // its directive has a NAME
+	pkg     *pkg         // of the first directive
+	values  []expr.Value // that it passes as a stage
 }
 
 // actionOf is an action of the instances of a state.
@@ -46,8 +52,10 @@ func newAnnotations() *annotations {
 // An origin is where a directive that asks for its ID comes from.
 type origin struct {
 	*annotations
-	path, fn string // package and function
-	pos      string // as the manifest has it
+	pkg  *pkg
+	fn   string
+	pos  string   // as the manifest has it
+	code []string // see Annotation.Code
 }
 
 // generatedReceiver matches what a watch puts before the fields of a type without methods.
@@ -55,15 +63,23 @@ var generatedReceiver = regexp.MustCompile(`\bijongo[0-9]*_it\.`)
 
 // Register gives the directive its annotation: a new one, or for a NAME that
 // is known the same one.
-func (at origin) Register(d *annot.Directive, k expr.Kind) (int, *annot.Error) {
+func (at origin) Register(d *annot.Directive, k expr.Kind, p expr.Passage) (int, *annot.Error) {
 	a := at.annotation(d, ijon.Verb(d.Verb))
 	a.Kind, a.Expr, a.Cap, a.Clauses = ijon.NumKind(k), d.Text, d.Cap, d.Clauses
 	a.Until, a.Pos, a.meaning = d.Until != nil, []string{at.pos}, meaning(d, k)
+	a.Code = at.code
+	for _, v := range p.Values {
+		v.Text = generatedReceiver.ReplaceAllString(v.Text, "")
+		a.values = append(a.values, v)
+	}
+	for _, part := range p.Guard {
+		a.Guard = append(a.Guard, generatedReceiver.ReplaceAllString(part, ""))
+	}
 	if d.Name == "" {
 		a.Name = generatedReceiver.ReplaceAllString(annot.Text(d.Args), "")
 	}
 	if shared := d.Verb == annot.State || d.Name != "" && d.Verb != annot.Action; !shared {
-		site := at.path + "." + at.fn
+		site := at.pkg.PkgPath + "." + at.fn
 		at.ordinals[site]++
 		a.Key = fmt.Sprintf("%s#%d", site, at.ordinals[site])
 	} else if id, ok := at.ids[a.Key]; ok {
@@ -89,8 +105,8 @@ func (l *annotations) room(d *annot.Directive) *annot.Error {
 // annotation has what a directive says about itself or, if it is an action, about its
 // state.
 func (at origin) annotation(d *annot.Directive, v ijon.Verb) *annotation {
-	a := &annotation{first: d.Pos}
-	a.Verb, a.Name, a.Key, a.Package = v, d.Name, stateKey(at.path, d.Name), at.path
+	a := &annotation{first: d.Pos, isNamed: token.IsIdentifier(d.Name), pkg: at.pkg}
+	a.Verb, a.Name, a.Key, a.Package = v, d.Name, stateKey(at.pkg.PkgPath, d.Name), at.pkg.PkgPath
 	return a
 }
 
@@ -113,14 +129,18 @@ func (a *annotation) again(b *annotation, name string) *annot.Error {
 		}
 		return &annot.Error{Pos: b.first, Hint: hint, Msg: fmt.Sprintf("%s is another annotation already: %s at %s", name, a.Expr, a.first)}
 	}
-	a.Pos = append(a.Pos, b.Pos...)
+	if !slices.EqualFunc(a.values, b.values, func(x, y expr.Value) bool { return x.Kind == y.Kind && x.Type == y.Type }) {
+		return &annot.Error{Pos: b.first, Hint: "convert the values, or use another name",
+			Msg: fmt.Sprintf("%s is a stage, and has values of other types at %s", name, a.first)}
+	}
+	a.Pos, a.Code = append(a.Pos, b.Pos...), append(a.Code, b.Code...)
 	return nil
 }
 
 // Stepped gives an action the ID of the state whose steps it names. The state
 // may stand further on.
 func (at origin) Stepped(d *annot.Directive) int {
-	id, ok := at.ids[stateKey(at.path, d.Name)]
+	id, ok := at.ids[stateKey(at.pkg.PkgPath, d.Name)]
 	if !ok {
 		id = at.add(at.annotation(d, ijon.VerbState))
 	}
@@ -157,12 +177,14 @@ func stateKey(path, name string) string {
 }
 
 // meaning is what makes two directives of one key the same. A state without a name may describe
-// the instances of its package in any words, and what has to agree may be called differently at
-// each place.
+// the instances of its package in any words, and the values of an agree or a cover may be called differently
+// at each place.
 func meaning(d *annot.Directive, k expr.Kind) string {
 	m := fmt.Sprintf("%s %d", d.Verb, k)
 	if d.Verb != annot.Agree && (d.Verb != annot.State || d.Name != "") {
-		m += " " + annot.Text(d.Args)
+		if d.Verb != annot.Cover {
+			m += " " + annot.Text(d.Args)
+		}
 		for _, e := range []*annot.Expr{d.If, d.Until} {
 			if e != nil {
 				m += " ; " + e.Text

@@ -74,25 +74,37 @@ func (b *beyond) withMethod(name string) []string {
 
 // withDirective returns the packages that have a directive with the verb and the name. Test files count too.
 func (b *beyond) withDirective(verb annot.Verb, name string) []string {
+	return b.withAny(func(_ *packages.Package, d *annot.Placed) bool { return d.Verb == verb && d.Name == name })
+}
+
+// withAny returns the packages with a directive that meets a condition. Test files count too.
+func (b *beyond) withAny(meets func(*packages.Package, *annot.Placed) bool) []string {
 	return b.find(func(p *packages.Package) bool {
 		tests, err := module.Sources(p.Dir, "_test.go")
 		b.err = errors.Join(b.err, err)
-		return slices.ContainsFunc(slices.Concat(p.GoFiles, tests), func(filename string) bool {
-			placed, _ := directivesIn(filename)
-			return slices.ContainsFunc(placed, func(d *annot.Placed) bool { return d.Verb == verb && d.Name == name })
-		})
+		return anyDirective(p, slices.Concat(p.GoFiles, tests), meets)
+	})
+}
+
+// anyDirective reports whether some files of a package have a directive that meets a condition.
+func anyDirective(p *packages.Package, filenames []string, meets func(*packages.Package, *annot.Placed) bool) bool {
+	return slices.ContainsFunc(filenames, func(filename string) bool {
+		placed, _ := directivesIn(filename)
+		return slices.ContainsFunc(placed, func(d *annot.Placed) bool { return meets(p, d) })
 	})
 }
 
 // counterparts returns the packages outside the patterns without which an annotation would be incomplete.
-// It returns nothing for the build of a harness, which does not link such packages.
+// For the build of a harness it returns only packages that this links.
 func (b *beyond) counterparts() (paths []string) {
 	prog := b.prog
-	if prog.cfg.Harness {
-		return nil
+	paths = b.withMissingStages()
+	if !prog.cfg.Harness {
+		paths = slices.Concat(paths, b.withMissingHalves(), b.possibleWriters())
 	}
-	paths = slices.Concat(b.withMissingHalves(), b.possibleWriters())
-	isMatched := func(path string) bool { return slices.Contains(prog.cfg.checked.selection.roots, path) }
+	isMatched := func(path string) bool {
+		return slices.Contains(prog.cfg.checked.selection.roots, path) || slices.Contains(prog.cfg.Patterns, path)
+	}
 	return slices.DeleteFunc(paths, isMatched)
 }
 

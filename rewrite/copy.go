@@ -163,6 +163,7 @@ func (prog *program) manifest() *Manifest {
 		Annotations: []Annotation{},
 		Groups:      []covergroup.Info{},
 		Skipped:     append([]Skipped{}, prog.skipped...),
+		Suspicions:  prog.suspicions.compiled,
 		Mutants:     prog.mutants,
 		Constants:   prog.changedConstants,
 	}

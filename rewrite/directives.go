@@ -140,6 +140,11 @@ func (prog *program) fromSidecar(s *sidecar) []*Directive {
 			add(q.Pos, "quiet", q.Callee)
 		}
 	}
+	for _, line := range s.Suspicions {
+		d := &Directive{Pos: line.Pos, From: "sidecar", Reason: s.unused, end: lineEnd}
+		d.describe(line.Directive)
+		list = append(list, d)
+	}
 	return list
 }
 

@@ -46,7 +46,7 @@ func (at origin) RegisterPart(d *annot.Directive, key []string) (id int, pos str
 	case a.Verb == ijon.VerbEventually:
 		a.Pos = append(a.Pos, at.pos)
 	default:
-		a.Verb, a.Package, a.Expr, a.Pos, a.first = ijon.VerbEventually, at.path, d.Text, []string{at.pos}, d.Pos
+		a.Verb, a.Package, a.Expr, a.Pos, a.first = ijon.VerbEventually, at.pkg.PkgPath, d.Text, []string{at.pos}, d.Pos
 		a.Within, a.Survives, a.Clauses = d.Within, d.Survives, d.Clauses
 	}
 	return m.id, at.pos, nil

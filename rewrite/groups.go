@@ -13,7 +13,7 @@ import (
 // when all files have been read.
 func (prog *program) collect(f *file, placed, typed []*annot.Placed) annot.Errors {
 	live := func(d *annot.Placed) bool {
-		return (d.Verb == annot.Group || d.Verb.Member()) && f.regionAt(d.Offset) == nil
+		return (d.Verb == annot.Group || d.IsMember()) && f.regionAt(d.Offset) == nil
 	}
 	of, errs := annot.Groups(slices.DeleteFunc(slices.Clone(placed), func(d *annot.Placed) bool { return !live(d) }))
 	for i, d := range placed {

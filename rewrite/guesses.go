@@ -101,6 +101,9 @@ func (m *Manifest) states() (all []state) {
 			all = append(all, state{pkg: item.Package, name: item.Title(), guides: !item.Observe})
 		}
 	}
+	for _, s := range m.Suspicions {
+		all = append(all, state{pkg: s.Package, name: s.Name}) // its places guide
+	}
 	for _, a := range m.Annotations {
 		guides := !a.Observe && a.Goal != ijon.ChangeGoal && !slices.Contains(unguidingVerbs, a.Verb)
 		all = append(all, state{a.Package, a.StateName(), guides})

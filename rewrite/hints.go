@@ -109,7 +109,7 @@ func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
 // areHints reports whether all directives have verbs that ijongo suggest writes, and none is a check.
 func areHints(list []*annot.Directive) bool {
 	for _, d := range list {
-		isSuggested := d.Verb.Member() || slices.Contains([]annot.Verb{annot.Group, annot.Max, annot.Min, annot.Cover}, d.Verb)
+		isSuggested := d.IsMember() || slices.Contains([]annot.Verb{annot.Group, annot.Max, annot.Min, annot.Cover}, d.Verb)
 		if d.IsCheck() || !isSuggested {
 			return false
 		}

@@ -36,9 +36,10 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 // injectedInPrograms returns what a Program has to know in order to report to its harness.
 func (prog *program) injectedInPrograms() ijon.Injected {
 	in := ijon.Injected{
-		Module:    prog.Main.Path,
-		Guessed:   prog.guessed,
-		Unguiding: prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
+		Module:     prog.Main.Path,
+		Suspicions: prog.suspicions.compiled,
+		Guessed:    prog.guessed,
+		Unguiding:  prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
 	}
 	for _, p := range slices.Concat(prog.pkgs, prog.sited) {
 		if prog.order[p.ID] != 0 {

@@ -23,6 +23,7 @@ type Manifest struct {
 	Counters    []*cover.Edge     // indexed by counter
 	Annotations []Annotation      // indexed by annotation ID
 	Groups      []covergroup.Info // indexed as the program samples them
+	Suspicions  []ijon.Suspicion  `json:",omitempty"`
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
@@ -46,6 +47,9 @@ type Manifest struct {
 type Annotation struct {
 	ijon.Annotation
 	Pos []string // file:line:col, all places where it stands
+
+	// Code has the positions in Go files at which a sidecar has put a stage, or an annotation with a goal.
+	Code []string `json:",omitempty"`
 }
 
 // Skipped is a file that was copied as it is, or with Pos a part of one.
@@ -66,8 +70,8 @@ func (m *Manifest) SkippedFiles() (n int) {
 	return n
 }
 
-// Annotated is how many annotations the program has, with its groups and what
-// belongs to them. Stand-ins do not count.
+// Annotated is how many annotations the program has, with its suspicions, its groups and
+// what belongs to them. Stand-ins do not count.
 func (m *Manifest) Annotated() int {
 	if m.StandIns != nil {
 		return m.StandIns.Written
@@ -75,6 +79,12 @@ func (m *Manifest) Annotated() int {
 	n := len(m.Annotations)
 	for _, g := range m.Groups {
 		n += 1 + len(g.Points) + len(g.Crosses) + len(g.Trans) + len(g.Seqs)
+	}
+	for _, s := range m.Suspicions {
+		n++
+		for _, stage := range s.Stages {
+			n -= len(stage.Score) // nobody has written the annotation that keeps its record
+		}
 	}
 	return n
 }

@@ -32,7 +32,9 @@ func (prog *program) planFile(f *file) annot.Errors {
 		case r != nil:
 			prog.groups.LeaveOut(f.pkg.Package, d.Directive)
 			errs = append(errs, leaveOut(placed[i:i+1], nil, describeRegion(r))...)
-		case d.Verb != annot.Group && !d.Verb.Member():
+		case d.Suspicion != nil:
+			prog.noteSuspicion(f, d, typed[i])
+		case d.Verb != annot.Group && !d.IsMember():
 			errs = append(errs, prog.planPlaced(f, d, typed[i], contexts.level(d))...)
 		}
 	}

@@ -51,6 +51,7 @@ type program struct {
 	mutantID    int // of the first annotation that they report to
 	changed     map[function]bool
 	annotations *annotations
+	suspicions  suspicions
 	adopted     []*Directive // what the code says to other tools
 	sites       []ijon.Site
 	entries     int  // the first sites, which may stand in for annotations

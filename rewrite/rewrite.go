@@ -93,6 +93,7 @@ func (p *Plan) Write(ctx context.Context) error {
 func (prog *program) plan(ctx context.Context) error {
 	var errs annot.Errors
 	prog.countServers()
+	prog.foreseeStages()
 	for _, p := range prog.pkgs {
 		for _, f := range p.files {
 			errs = append(errs, prog.planFile(f)...)
@@ -122,6 +123,7 @@ func (prog *program) plan(ctx context.Context) error {
 	errs = append(errs, prog.groups.Resolve(prog.Program)...)
 	errs = append(errs, prog.annotations.checkActions()...)
 	errs = append(errs, prog.checkImplications()...)
+	errs = append(errs, prog.planSuspicions()...)
 	errs = append(errs, prog.planWrites()...)
 	if n := len(prog.counters); n > ijon.MaxCounters {
 		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)

@@ -26,6 +26,9 @@ func (prog *program) planSidecars() annot.Errors {
 		for _, sp := range s.Packages {
 			errs = append(errs, prog.planSidecarPackage(sp)...)
 		}
+		for _, line := range s.Suspicions {
+			prog.suspicions.stated = append(prog.suspicions.stated, &stated{Directive: line.Directive, pkg: prog.sidecarPackage(line.Package)})
+		}
 	}
 	return errs
 }
@@ -113,7 +116,7 @@ func (prog *program) planAnchor(p *pkg, a *annot.Anchor, group string) annot.Err
 		return annot.Errors{p.stale(a.Pos, a.Func)}
 	case a.Directive.Verb == annot.Group:
 		return prog.declare(p, a.Directive, at)
-	case a.Directive.Verb.Member():
+	case a.Directive.IsMember():
 		return prog.join(p, a.Directive, group, nil)
 	}
 	stmt, errs := prog.statement(f, at.Spot, a.Directive, 1, a.At == annot.AtExit)
@@ -137,7 +140,7 @@ func (prog *program) planSidecarWatch(p *pkg, line *annot.Watch, group string) a
 	switch {
 	case err != nil:
 		return annot.Errors{err}
-	case line.Directive.Verb.Member():
+	case line.Directive.IsMember():
 		return prog.join(p, line.Directive, group, w)
 	}
 	return prog.planWatch(w, line.Directive)

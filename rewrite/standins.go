@@ -19,7 +19,7 @@ import (
 type StandIns struct {
 	Functions int      // that report their entries; the search chooses rare ones
 	Suggested []string // the annotations and items of the manifest that are suggestions, and guide
-	Written   int      `json:",omitempty"` // of nodes: the other annotations, such as checks
+	Written   int      `json:",omitempty"` // the suspicions; of nodes also the other annotations, such as checks
 	Packages  []string `json:",omitempty"` // of nodes: where the suggestions are
 }
 
@@ -31,9 +31,9 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 	if p.Err() != nil {
 		return p, nil
 	}
-	if len(p.Groups) > 0 || slices.ContainsFunc(p.Annotations, written) {
+	if len(p.Groups)+len(p.Suspicions) > 0 || slices.ContainsFunc(p.Annotations, written) {
 		if p.onlyObserves() && p.prog.entries > 0 {
-			p.prog.standsIn, p.StandIns = true, &StandIns{Functions: p.prog.entries}
+			p.prog.standsIn, p.StandIns = true, &StandIns{Functions: p.prog.entries, Written: len(p.Suspicions)}
 		}
 		return p, nil
 	}

@@ -20,6 +20,10 @@ type caller struct {
 
 	key      []string // the kinds of its values, in an implication
 	observes bool     // it must not guide
+
+	isStage  bool    // a suspicion names it
+	values   []Value // that it passes as a stage
+	ownParts Parts   // of the condition of a sometimes that is a stage
 }
 
 // call is the call for a directive; what it is when there are errors does not
@@ -34,6 +38,11 @@ func (c *caller) call(d *annot.Directive) string {
 	if len(c.Errors) > 0 || c.constant(d, args) {
 		return ""
 	}
+	return c.passing(d, args) + c.ownCall(d, args, key, by)
+}
+
+// ownCall is the call that the verb stands for.
+func (c *caller) ownCall(d *annot.Directive, args, key []Operand, by string) string {
 	switch d.Verb {
 	case annot.Max, annot.Min, annot.Dist, annot.Cmp, annot.Bits, annot.StrDist, annot.StackMax, annot.StackMin:
 		return c.slot(d, by, args)
@@ -271,7 +280,9 @@ func (c *caller) part(x Operand, n ast.Expr) Operand {
 type IDs interface {
 	// Register gives a directive its number, or that of another that means the
 	// same. Of a number the kind is part of the meaning.
-	Register(d *annot.Directive, number Kind) (int, *annot.Error)
+	Register(d *annot.Directive, number Kind, p Passage) (int, *annot.Error)
+	// IsStage reports whether a suspicion names the annotation of a directive.
+	IsStage(d *annot.Directive) bool
 	// Stepped is the number of the state whose steps an action names.
 	Stepped(d *annot.Directive) int
 }

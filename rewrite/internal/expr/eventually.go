@@ -51,10 +51,10 @@ func keyKind(x Operand) string {
 }
 
 // register gives a directive its ID, and returns the call with that.
-func (c *caller) register(d *annot.Directive, call string) (id int, _ string, err *annot.Error) {
+func (c *caller) register(d *annot.Directive, call string, p Passage) (id int, _ string, err *annot.Error) {
 	switch parts, ok := c.ids.(PartIDs); {
 	case !d.Verb.Implication():
-		id, err = c.ids.Register(d, c.number)
+		id, err = c.ids.Register(d, c.number, p)
 	case !ok:
 		err = &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("verb %s cannot be injected", d.Verb)}
 	default:

@@ -154,6 +154,7 @@ func (b *Builder) IfNil(pointers []string, failed string) string {
 // A Guard is what must hold for a statement to run.
 type Guard struct {
 	If        string   // the text of a condition; empty without one
+	Parts     Parts    // of that condition, if the first false one is reported
 	IfFollows []string // the pointers that the condition follows
 	Follows   []string // the pointers that the statement follows
 	Wild      bool     // whether one of the two may panic otherwise than by a nil pointer
@@ -174,17 +175,21 @@ func (g *Guard) Untested(b *Builder) []string {
 //	if r != nil { if (r.up) { stmt } } else { ijongo_skip(7) }
 //	func() { defer ijongo_guard(7); if (a[i] > 0) { stmt } }()
 func (g *Guard) Around(p *Package, what string, id int, exit bool, stmt string) string {
+	call := func(name string, args ...string) string {
+		number := p.Annotation
+		if what == "group" {
+			number = p.Group
+		}
+		return p.Use(name+what) + "(" + strings.Join(append([]string{number(id)}, args...), ", ") + ")"
+	}
 	under := func(stmt string) string {
-		if g.If != "" {
+		switch {
+		case len(g.Parts) > 0:
+			return g.Parts.around(p, func(part int, margin string) string { return call("miss", fmt.Sprint(part), margin) }, stmt)
+		case g.If != "":
 			return "if (" + g.If + ") { " + stmt + " }"
 		}
 		return stmt
-	}
-	call := func(name string) string {
-		if what == "group" {
-			return p.Use(name+what) + "(" + p.Group(id) + ")"
-		}
-		return p.Use(name+what) + "(" + p.Annotation(id) + ")"
 	}
 	switch {
 	case g.Wild:

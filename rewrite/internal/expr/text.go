@@ -30,11 +30,20 @@ func (b *Builder) Boolean(x Operand) string {
 
 // Condition is the text of an if clause.
 func (b *Builder) Condition(e *annot.Expr) string {
+	text, _ := b.Clause(e, false)
+	return text
+}
+
+// Clause is like Condition, and also returns the parts if they are wanted.
+func (b *Builder) Clause(e *annot.Expr, wantsParts bool) (text string, parts Parts) {
 	x := b.Operand(e)
 	if len(b.Errors) > 0 {
-		return ""
+		return "", nil
 	}
-	return b.Boolean(x)
+	if wantsParts {
+		parts = b.Parts(x)
+	}
+	return b.Boolean(x), parts
 }
 
 // Key is the key of an instance: an integer is one by itself.

@@ -23,7 +23,7 @@ import (
 var text string
 
 //go:embed places.txt
-var placesText string // for near misses, and for what is adopted from other tools
+var placesText string // for near misses and suspicions, and for what is adopted from other tools
 
 //go:embed mutants.txt
 var mutantsText string // see package mutant

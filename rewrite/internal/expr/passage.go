@@ -1,0 +1,168 @@
+package expr
+
+import (
+	"fmt"
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A Passage is what an annotation reports to suspicions and goals; see [ijon.Passage].
+type Passage struct {
+	Values []Value  // of a stage
+	Guard  []string // the parts of its conditions, if it reports the first that is false
+}
+
+// A Value is an argument of an annotation, as a suspicion sees it.
+type Value struct {
+	Text string
+	Kind Kind   // a byte slice counts as a String
+	Type string // of the kind Other, whose hash depends on the type
+}
+
+// Bits returns what stands for a constant in a passage, unless it is no integer of 64 bits, bool or string.
+func Bits(v constant.Value) (bits uint64, ok bool) {
+	switch v.Kind() {
+	case constant.String:
+		return ijon.TextValue(constant.StringVal(v)), true
+	case constant.Bool:
+		if constant.BoolVal(v) {
+			return 1, true
+		}
+		return 0, true
+	}
+	v = constant.ToInt(v)
+	if n, exact := constant.Int64Val(v); exact {
+		return uint64(n), true
+	}
+	return constant.Uint64Val(v)
+}
+
+// reportsMisses reports whether an annotation says which part of its clause if is false.
+func (c *caller) reportsMisses(d *annot.Directive) bool {
+	isCounted := d.Verb == annot.Cover || d.Verb == annot.Reachable || d.Verb == annot.Sometimes
+	return isCounted || c.isStage && d.Verb != annot.Agree // each place of an agree may have another condition
+}
+
+// passing returns the statement that precedes the call of an annotation, or "".
+func (c *caller) passing(d *annot.Directive, args []Operand) string {
+	pass := func(values ...string) string { return c.Invoke("pass", append([]string{idMark}, values...)...) }
+	if d.Verb == annot.Cover {
+		c.checkCarried(args)
+	}
+	switch hasGoal := d.Goal != "" && (d.Verb == annot.Cover || d.Verb == annot.Reachable); {
+	case !c.isStage && hasGoal:
+		return pass() + "; "
+	case !c.isStage:
+		return ""
+	case d.Verb == annot.Always:
+		return "if (" + args[0].Text + ") { " + pass() + " }; "
+	case d.Verb == annot.Sometimes:
+		first := 0
+		if d.If != nil {
+			first = len(d.If.Conjuncts())
+		}
+		c.ownParts = c.Parts(args[0])
+		miss := func(part int, margin string) string { return c.Invoke("miss", idMark, fmt.Sprint(first+part), margin) }
+		return c.ownParts.around(c.Package, miss, pass()) + "; "
+	}
+	var values []string
+	for _, x := range args[:min(len(args), ijon.MaxValues)] {
+		values = append(values, c.value(x))
+	}
+	return pass(values...) + "; "
+}
+
+// checkCarried checks the values of a cover, which only a stage evaluates.
+func (c *caller) checkCarried(values []Operand) {
+	for _, x := range values {
+		if x.Kind == Float {
+			c.Fail(x.Expr, token.NoPos, "convert it to an integer, in a suitable unit", "a cover cannot carry %s", c.Describe(x))
+		} else if why, hint := c.unhashable(x); why != "" && x.Kind == Other {
+			c.Fail(x.Expr, token.NoPos, hint, "%s %s", c.Describe(x), why)
+		}
+	}
+	if !c.isStage {
+		c.wild, c.pointers = false, nil
+	}
+}
+
+// value notes a value of a stage, and returns the expression for its 64 bits.
+func (c *caller) value(x Operand) string {
+	v := Value{Text: x.Text, Kind: x.Kind}
+	switch x.Kind {
+	case Bytes:
+		v.Kind = String
+	case Other:
+		v.Type = types.TypeString(types.Unalias(x.Type), (*types.Package).Name)
+	}
+	c.values = append(c.values, v)
+	switch {
+	case v.Kind == Float: // no stage may name it
+		return "0"
+	case v.Kind == Other:
+		return c.Invoke("hasha", c.Package.Use("hash"), x.Text)
+	case x.Value != nil: // the conversion of a negative constant would not compile
+		bits, _ := Bits(x.Value)
+		return fmt.Sprint(bits)
+	case v.Kind == String:
+		return c.Invoke("text", c.Convert(x, String))
+	case v.Kind == Bool:
+		return c.Invoke("event", c.Convert(x, Bool), "1")
+	}
+	return c.Convert(x, Uint)
+}
+
+// Parts are the operands of && in a condition.
+type Parts []part
+
+type part struct {
+	text    string // for reports
+	measure string // statements that leave its distance from being true in a variable; see meter
+}
+
+// Parts splits a condition that has been checked.
+func (b *Builder) Parts(x Operand) (parts Parts) {
+	if x.Kind != Bool {
+		return nil
+	}
+	m := meter{caller: &caller{Builder: b}, of: x, distance: b.Package.Prefix + "d"}
+	for _, e := range x.Expr.Conjuncts() {
+		parts = append(parts, part{PartText(x.Expr, e), m.measure(newGoal(e, true))})
+	}
+	return parts
+}
+
+// PartText returns the text of a part of a condition, such that "not" may stand before it.
+func PartText(cond *annot.Expr, part ast.Expr) string {
+	if or, ok := part.(*ast.BinaryExpr); ok && or.Op == token.LOR {
+		return "(" + cond.Part(part) + ")"
+	}
+	return cond.Part(part)
+}
+
+// Texts returns the parts as they are written.
+func (parts Parts) Texts() (texts []string) {
+	for _, p := range parts {
+		texts = append(texts, p.text)
+	}
+	return texts
+}
+
+// around returns a block that runs stmt if all parts are true, and otherwise reports the first false one:
+//
+//	{ var d u64; if !(up) { d = 99 }; if d != 0 { miss(7, 0, d) } else { stmt } }
+func (parts Parts) around(p *Package, miss func(part int, margin string) string, stmt string) string {
+	distance := p.Prefix + "d"
+	var b strings.Builder
+	fmt.Fprintf(&b, "{ var %s %s; ", distance, p.Use("u64"))
+	for i, part := range parts {
+		fmt.Fprintf(&b, "%s; if %s != 0 { %s } else { ", part.measure, distance, miss(i, distance))
+	}
+	return b.String() + stmt + strings.Repeat(" }", len(parts)+1)
+}

@@ -1,0 +1,248 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// This file finds the annotations and functions that the stages of suspicions name.
+
+// qualifies reports whether the text before a dot means a package: its name, or the end of its import path.
+func qualifies(qualifier string, p *packages.Package) bool {
+	return qualifier == "" || qualifier == p.Name || strings.HasSuffix("/"+p.PkgPath, "/"+qualifier)
+}
+
+// IsStage reports whether some stage may name the annotation of a directive.
+func (at origin) IsStage(d *annot.Directive) bool {
+	names := func(s annot.Stage) bool { return s.Name == d.Name && qualifies(s.Package, at.pkg.Package.Package) }
+	return d.Verb.IsPlace() && slices.ContainsFunc(at.stages, names)
+}
+
+// named returns the annotations that the user has written with a name.
+func (l *annotations) named() []*annotation {
+	return slices.DeleteFunc(slices.Clone(l.list), func(a *annotation) bool {
+		return !a.isNamed || len(a.Pos) == 0 || wire.IsGuessed(a.Pos[0])
+	})
+}
+
+// placeNames returns what a stage can name.
+func (l *annotations) placeNames() (names []string) {
+	for _, a := range l.named() {
+		if annot.Verb(a.Verb).IsPlace() {
+			names = append(names, a.Name)
+		}
+	}
+	return append(names, worldEvents()...)
+}
+
+func worldEvents() (names []string) {
+	for _, p := range suspicion.World {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// placeOf returns the place that a stage names. It returns neither a place nor an error if only one package is known.
+func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, annot.Errors) {
+	found := prog.annotations.candidates(s, stage)
+	event := slices.Index(worldEvents(), stage.Name)
+	isEvent := event >= 0 && (stage.Package == "" || stage.Package == suspicion.WorldPackage)
+	switch {
+	case isEvent && (len(found) == 0 || !annot.Verb(found[0].Verb).IsPlace()):
+		return &suspicion.World[event], nil
+	case len(found) == 0 && prog.Alone:
+		return nil, nil
+	case len(found) == 0:
+		return nil, annot.Errors{prog.missingPlace(s, stage)}
+	case !annot.Verb(found[0].Verb).IsPlace():
+		return nil, annot.Errors{{Pos: stage.Pos, Hint: "write a cover beside it, and name that",
+			Msg: fmt.Sprintf("%s cannot be a stage: it is %s at %s", stage.Name, found[0].Expr, found[0].first)}}
+	case isEvent || len(found) > 1:
+		return nil, annot.Errors{{Pos: stage.Pos, Msg: fmt.Sprintf("%s names several places", stage.Name),
+			Hint: "write " + strings.Join(spellings(found, isEvent), " or ")}}
+	}
+	a := found[0]
+	return &suspicion.Place{ID: ijon.ID(slices.Index(prog.annotations.list, a)), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
+}
+
+// candidates returns the annotations that a stage may mean. As in Go, a name of the file's own package hides others.
+func (l *annotations) candidates(s *stated, stage *annot.Stage) []*annotation {
+	found := slices.DeleteFunc(l.named(), func(a *annotation) bool {
+		return a.Name != stage.Name || !qualifies(stage.Package, a.pkg.Package.Package)
+	})
+	prefer := func(is func(*annotation) bool) {
+		if slices.ContainsFunc(found, is) {
+			found = slices.DeleteFunc(found, func(a *annotation) bool { return !is(a) })
+		}
+	}
+	prefer(func(a *annotation) bool { return annot.Verb(a.Verb).IsPlace() })
+	prefer(func(a *annotation) bool { return s.scope != nil && a.Package == s.pkg.PkgPath })
+	prefer(func(a *annotation) bool { return !isTestFile(a.first.Filename) || inOneFolder(a.first, s.Pos) })
+	return found
+}
+
+// spellings returns a name for each of several places of one name.
+func spellings(found []*annotation, isEvent bool) (names []string) {
+	for _, a := range found {
+		qualifier := a.pkg.Name
+		isShared := func(b *annotation) bool { return b != a && qualifies(qualifier, b.pkg.Package.Package) }
+		if qualifier == suspicion.WorldPackage || slices.ContainsFunc(found, isShared) {
+			qualifier = strconv.Quote(a.Package)
+		}
+		names = append(names, qualifier+"."+a.Name)
+	}
+	if isEvent {
+		names = append(names, suspicion.WorldPackage+"."+found[0].Name)
+	}
+	return names
+}
+
+// missingPlace returns the fault of a stage that names nothing in this build.
+func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
+	prog.suspicions.missingPlaces = append(prog.suspicions.missingPlaces, stage)
+	names := prog.annotations.placeNames()
+	switch elsewhere := prog.beyond.withPlace(stage); {
+	case stage.Package != "" && slices.Contains(names, stage.Name) && len(elsewhere) == 0:
+		return &annot.Error{Pos: stage.Pos, Msg: fmt.Sprintf("no package %s has an annotation %s", stage.Package, stage.Name),
+			Hint: "write " + stage.Name + " alone"}
+	case prog.suspicions.written[stage.Name]:
+		return &annot.Error{Pos: stage.Pos, Warning: true, Check: s.IsCheck(),
+			Msg: fmt.Sprintf("the annotation %s has no effect, so the seq %s is left out", stage.Name, s.Name)}
+	case len(elsewhere) > 0:
+		// A suspicion in a library may be meant for the tests of another package.
+		return &annot.Error{Pos: stage.Pos, Warning: !s.ofHarness(), Hint: "import that package, or move the seq to the tests that do",
+			Msg: fmt.Sprintf("%s is in %s, which this build lacks, so the seq %s is left out", stage.Name, elsewhere[0], s.Name)}
+	}
+	return &annot.Error{Pos: stage.Pos, Msg: fmt.Sprintf("no annotation is named %s", stage.Name),
+		Hint: spell.Hint(stage.Name, names) + "write cover " + stage.Name + " where it happens; the events are " + strings.Join(worldEvents(), ", ")}
+}
+
+// A declaration is a function with its file.
+type declaration struct {
+	file *file
+	*ast.FuncDecl
+}
+
+// plainName drops the parentheses and the star of a method, which say nothing about which one is meant.
+var plainName = strings.NewReplacer("(", "", "*", "", ")", "", " ", "").Replace
+
+// namesFunction reports whether FUNC or pkg.FUNC means a function of a package.
+func namesFunction(name string, p *packages.Package, fn *ast.FuncDecl) bool {
+	name, own := plainName(name), plainName(annot.FuncName(fn))
+	return name == own || name == p.Name+"."+own || name == path.Base(p.PkgPath)+"."+own
+}
+
+// follow returns the number of the function in a call of inside, and lets the function report its calls.
+func (prog *program) follow(name string, pos token.Position) (int, annot.Errors) {
+	var found []declaration
+	var all, qualified []string
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.tests)) {
+		for _, fn := range gocode.Funcs(f.ast) {
+			if namesFunction(name, f.pkg.Package.Package, fn) {
+				found, qualified = append(found, declaration{f, fn}), append(qualified, f.pkg.Name+"."+annot.FuncName(fn))
+			}
+			all = append(all, annot.FuncName(fn))
+		}
+	}
+	switch {
+	case len(found) == 0 && prog.Alone:
+		return 0, nil
+	case len(found) == 0:
+		prog.suspicions.missingFunctions = append(prog.suspicions.missingFunctions, name)
+		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("no instrumented package has a function %s", name),
+			Hint: similarFunction(name, all) + "write F or (*T).M, and for a dependency pkg.F or pkg.(*T).M"}}
+	case len(found) > 1:
+		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("%s names several functions", name), Hint: "write " + strings.Join(qualified, " or ")}}
+	}
+	f, entry := found[0].file, found[0].file.tok.Offset(found[0].Body.Lbrace)+1
+	if f.skipped != "" || f.regionAt(entry) != nil {
+		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("%s is excluded from instrumentation", name), Hint: "include it, or name its caller"}}
+	}
+	number := slices.Index(prog.suspicions.followed, found[0])
+	if number < 0 {
+		number, prog.suspicions.followed = len(prog.suspicions.followed), append(prog.suspicions.followed, found[0])
+		// It comes first, so that the annotations at the function's entry and exit are inside.
+		f.InsertFirst(entry, fmt.Sprintf("%s(%s); defer %s(%[2]s); ", f.pkg.Use("enter"), f.pkg.Int("function", number), f.pkg.Use("leave")))
+	}
+	return number, nil
+}
+
+// similarFunction returns "did you mean FUNC? " for a function whose last word reads much the same, or "".
+func similarFunction(name string, functions []string) string {
+	lastWord := func(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
+	var words []string
+	for _, fn := range functions {
+		words = append(words, lastWord(fn))
+	}
+	if i := slices.Index(words, spell.Nearest(lastWord(name), words)); i >= 0 {
+		return "did you mean " + functions[i] + "? "
+	}
+	return ""
+}
+
+// isPlaceOf returns a test for the directives that a stage may name.
+func isPlaceOf(stage *annot.Stage) func(*packages.Package, *annot.Placed) bool {
+	return func(p *packages.Package, d *annot.Placed) bool {
+		return d.Name == stage.Name && d.Verb.IsPlace() && qualifies(stage.Package, p)
+	}
+}
+
+// withPlace returns the packages of the main module that have the annotation of a stage.
+func (b *beyond) withPlace(stage *annot.Stage) []string { return b.withAny(isPlaceOf(stage)) }
+
+// withMissingStages returns the packages that have what suspicions name, and that the plan lacks. The build of a
+// harness gets only those that it links.
+func (b *beyond) withMissingStages() (paths []string) {
+	prog := b.prog
+	missing, sel := &prog.suspicions, prog.cfg.checked.selection
+	if len(missing.missingPlaces)+len(missing.missingFunctions) == 0 {
+		return nil
+	}
+	for p := range packages.Postorder(sel.listed) {
+		if isInstrumentable(p) && !isTestOnly(p) && !sel.has(p.PkgPath) && missing.areIn(p) {
+			paths = append(paths, p.PkgPath)
+		}
+	}
+	if len(paths) > 0 || prog.cfg.Harness {
+		return paths
+	}
+	paths = b.find(missing.areIn)
+	for _, stage := range missing.missingPlaces {
+		paths = append(paths, b.withPlace(stage)...) // also in test files
+	}
+	return paths
+}
+
+// areIn reports whether a package has one of the missing places or functions.
+func (s *suspicions) areIn(p *packages.Package) bool {
+	for _, stage := range s.missingPlaces {
+		if anyDirective(p, p.GoFiles, isPlaceOf(stage)) {
+			return true
+		}
+	}
+	for _, name := range s.missingFunctions {
+		mayHave := p.Module.Main || strings.HasPrefix(name, p.Name+".") // a common name would match in many dependencies
+		declares := func(filename string) bool {
+			tree := declarationsIn(filename)
+			return tree != nil && slices.ContainsFunc(gocode.Funcs(tree), func(fn *ast.FuncDecl) bool { return namesFunction(name, p, fn) })
+		}
+		if mayHave && slices.ContainsFunc(p.GoFiles, declares) {
+			return true
+		}
+	}
+	return false
+}

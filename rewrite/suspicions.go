@@ -1,0 +1,133 @@
+package rewrite
+
+import (
+	"cmp"
+	"fmt"
+	"go/token"
+	"go/types"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// suspicions are the seqs of places of a program. They are compiled when all annotations have their IDs.
+type suspicions struct {
+	stated   []*stated
+	compiled []ijon.Suspicion
+	written  map[string]bool // the names of all annotations, also of those that are left out or in error
+	followed []declaration   // the functions that conditions ask about, by number
+
+	// What the planned packages lack; see [beyond.withMissingStages].
+	missingPlaces    []*annot.Stage
+	missingFunctions []string
+}
+
+// A stated is a suspicion where it is written.
+type stated struct {
+	*annot.Directive
+	pkg   *pkg         // nil in a sidecar without a package line
+	scope *types.Scope // nil in a sidecar
+}
+
+// ofHarness reports whether only the tests of one directory have the suspicion.
+func (s *stated) ofHarness() bool { return s.scope == nil || isTestFile(s.Pos.Filename) }
+
+// foreseeStages notes the stages of all suspicions before any annotation is planned, because an annotation that is a
+// stage gets another text.
+func (prog *program) foreseeStages() {
+	var all []*annot.Directive
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.tests)) {
+		placed, _ := annot.ParseFile(prog.Fset, f.ast, f.Src) // planFile reports the faults
+		for _, d := range placed {
+			all = append(all, d.Directive)
+		}
+	}
+	for _, s := range prog.sidecars {
+		all = append(all, s.Directives()...)
+	}
+	prog.suspicions.written = map[string]bool{}
+	for _, d := range all {
+		if d.Suspicion != nil {
+			prog.annotations.stages = append(prog.annotations.stages, d.Suspicion.Stages...)
+		} else if d.Verb.IsPlace() {
+			prog.suspicions.written[d.Name] = true
+		}
+	}
+}
+
+// noteSuspicion notes one of a Go file.
+func (prog *program) noteSuspicion(f *file, d, typed *annot.Placed) {
+	scope := f.pkg.TypesInfo.Scopes[f.typed()]
+	scope = cmp.Or(scope.Innermost(f.typed().FileStart+token.Pos(typed.Offset)), scope)
+	prog.suspicions.stated = append(prog.suspicions.stated, &stated{d.Directive, f.pkg, scope})
+}
+
+// planSuspicions compiles all suspicions.
+func (prog *program) planSuspicions() (errs annot.Errors) {
+	all := prog.suspicions.stated
+	for i, s := range all {
+		faults := errorsOf(prog.checkUnique(s, all[:i]))
+		if len(faults) == 0 {
+			faults = prog.planSuspicion(s)
+		}
+		errs = append(errs, faults...)
+	}
+	return errs
+}
+
+// checkUnique reports a suspicion that has the name of an earlier one, unless no test binary has both.
+func (prog *program) checkUnique(s *stated, earlier []*stated) *annot.Error {
+	for _, old := range earlier {
+		areApart := !prog.cfg.Harness && s.ofHarness() && old.ofHarness() && !inOneFolder(s.Pos, old.Pos)
+		if old.Name == s.Name && !areApart {
+			return &annot.Error{Pos: s.NamePos, Hint: "use another name; goal TAG joins several",
+				Msg: fmt.Sprintf("there is a seq %s already, at %s", s.Name, old.Pos)}
+		}
+	}
+	return nil
+}
+
+func inOneFolder(a, b token.Position) bool {
+	return filepath.Dir(a.Filename) == filepath.Dir(b.Filename)
+}
+
+func (prog *program) planSuspicion(s *stated) (errs annot.Errors) {
+	compiled := ijon.Suspicion{Package: prog.Main.Path, Never: s.Suspicion.Never}
+	in := suspicion.Context{Scope: s.scope, Function: prog.follow}
+	if s.pkg != nil {
+		compiled.Package, in.Package = s.pkg.PkgPath, s.pkg.Types
+	}
+	compiled.ItemSpec = ijon.ItemSpec{Name: s.Name, Key: compiled.Package + ":seq " + s.Name, Expr: s.Rest(), Pos: prog.At(s.Pos), Clauses: s.Clauses}
+	compiled.Goal = cmp.Or(s.Goal, s.Name)
+	for i := range s.Suspicion.Stages {
+		place, faults := prog.placeOf(s, &s.Suspicion.Stages[i])
+		if errs = append(errs, faults...); place != nil {
+			in.Places = append(in.Places, *place)
+		}
+	}
+	if len(in.Places) < len(s.Suspicion.Stages) {
+		return errs
+	}
+	in.Record = func(stage *annot.Stage, number int, kind ijon.NumKind) (ijon.ID, annot.Errors) {
+		errs := errorsOf(prog.annotations.room(s.Directive))
+		return ijon.ID(prog.annotations.add(prog.recordOf(&compiled, stage, number, kind))), errs
+	}
+	if compiled.Stages, errs = suspicion.Compile(s.Suspicion, in); len(errs) == 0 {
+		prog.suspicions.compiled = append(prog.suspicions.compiled, compiled)
+		prog.annotations.injected[s.Pos] = true
+	}
+	return errs
+}
+
+// recordOf returns the annotation that keeps the best value of the max or min of a stage.
+func (prog *program) recordOf(s *ijon.Suspicion, stage *annot.Stage, number int, kind ijon.NumKind) *annotation {
+	a := &annotation{first: stage.Score.Pos}
+	a.Verb, a.Kind, a.Package = ijon.Verb(stage.Extreme), kind, s.Package
+	a.Name, a.Key = fmt.Sprintf("%s.%d", s.Name, number), fmt.Sprintf("%s.%d", s.Key, number)
+	a.Expr, a.Pos = fmt.Sprintf("%s %s", stage.Extreme, stage.Score.Text), []string{prog.At(stage.Score.Pos)}
+	a.Clauses = ijon.Clauses{Goal: s.Goal, Observe: s.Observe}
+	return a
+}
