@@ -22,5 +22,6 @@
 // These decide whether a stored failure is back after an edit:
 //
 //	judge       the verdict
+//	stages      how far runs get along a suspicion, and a short search for it
 //	place       what has become of the place that a step waits for
 package failure

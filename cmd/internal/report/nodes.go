@@ -35,7 +35,7 @@ func (o *Search) nodesFailure(d *doc.Document, f *folder.Failure, s *scenario.Sc
 	d.Field("why", "%s", commandOn("explain", fileOf(f)))
 }
 
-// triggeredSteps returns the steps to print in full below the diagram, which cuts long triggers short. It returns
+// triggeredSteps returns the steps to print in full below the diagram, which may fold some of them. It returns
 // nothing if s has no trigger, all steps if s is short, and otherwise the last steps that have a trigger.
 func triggeredSteps(s *scenario.Scenario) (lines []string) {
 	if len(s.States()) == 0 {

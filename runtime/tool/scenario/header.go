@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -61,6 +62,7 @@ var settings = []setting{
 	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
 	{key: "ready", example: "ready 120ms", result: true, field: func(s *Scenario) any { return &s.Ready }},
 	{key: "saw", version: NodesVersion, example: "saw MsgApp wal", result: true, field: func(s *Scenario) any { return (*names)(&s.Saw) }},
+	{key: "stages", version: NodesVersion, example: "stages 3 of 3 of votesTwice", result: true, field: func(s *Scenario) any { return stagesLine{s} }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) any { return rate{s} }},
@@ -250,6 +252,27 @@ func (r rate) String() string {
 		return ""
 	}
 	return fmt.Sprintf("%d of %d", r.s.Fails, r.s.Seeds)
+}
+
+type stagesLine struct{ s *Scenario }
+
+func (r stagesLine) read(l *line, example string) {
+	at, passed := l.pos(), l.number(10, example)
+	l.expect("of", example)
+	all := l.number(10, example)
+	if passed > all || all == 0 || all > ijon.MaxStages {
+		l.fail(at, "%d of %d stages (write, for example: %s)", passed, all, example)
+	}
+	l.expect("of", example)
+	r.s.values = append(r.s.values, placedValue{at, "stages", ""})
+	r.s.Stages = Stages{l.text("the name of a suspicion", example), int(passed), int(all)}
+}
+
+func (r stagesLine) String() string {
+	if r.s.Stages.Suspicion == "" {
+		return ""
+	}
+	return fmt.Sprintf("%d of %d of %s", r.s.Stages.Passed, r.s.Stages.Of, quote(r.s.Stages.Suspicion))
 }
 
 type recorded struct{ s *Scenario }

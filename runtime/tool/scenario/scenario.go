@@ -80,6 +80,8 @@ type Scenario struct {
 	// Saw has the kinds of message and the files of a failing run of nodes. Any other name may be a new one for these.
 	Saw []string
 
+	Stages Stages // that a run of nodes has passed, or zero
+
 	// NeedsCopy says that a scenario of nodes is only known to fail in the instrumented build, so that plain
 	// go test cannot judge it.
 	NeedsCopy bool
@@ -89,6 +91,15 @@ type Scenario struct {
 
 	values []placedValue
 }
+
+// Stages says how many stages of a suspicion the recorded run has passed.
+type Stages struct {
+	Suspicion  string
+	Passed, Of int
+}
+
+// IsComplete reports whether the run has passed all stages of a suspicion.
+func (s Stages) IsComplete() bool { return s.Suspicion != "" && s.Passed == s.Of }
 
 func (s *Scenario) version() int {
 	if s.OfNodes {

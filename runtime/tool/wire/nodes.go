@@ -58,6 +58,15 @@ type FieldCount struct {
 // FaultyNode is the Name of the [NodeAction] that says that a node is faulty.
 const FaultyNode = "faulty"
 
+// StagePassed is the Name of the record that says that a node or a machine has passed a stage of a suspicion.
+const StagePassed = "stage"
+
+// Stages says how many stages of a suspicion a run has passed. It converts to the type of package scenario.
+type Stages struct {
+	Suspicion  string
+	Passed, Of int
+}
+
 // A RequestCount counts the calls of an operation of nodes. Many operations need no response.
 type RequestCount struct {
 	Name                       string `sum:"key"`

@@ -54,6 +54,7 @@ type Played struct {
 	Evaluated map[string]bool `json:",omitempty"` // has each awaited state whose annotation has run; true if it was visited
 	Lasted    time.Duration   `json:",omitempty"` // the simulated time of the steps and the recovery
 	Tasks     int             `json:",omitempty"` // the calls of nodes, which measure what the run has cost
+	Stages    Stages          `json:",omitzero"`  // the line "stages"
 
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step

@@ -272,8 +272,12 @@ type Request struct {
 	Read bool `json:",omitempty"`
 
 	// Redraw asks a harness of nodes for a new run of about so many steps, with the settings and the kinds of step of
-	// the scenario in Input. Each repetition of a request gives another run. If it fails, Outcome.Input is its scenario.
+	// the scenario in Input. Each repetition of a request gives another run. Outcome.Input is its scenario, if it
+	// fails or the request has Touch.
 	Redraw int `json:",omitempty"`
+
+	// Seek is like Redraw for a run of the search for this goal. The first run of that search is the scenario in Input.
+	Seek string `json:",omitempty"`
 
 	// Patience shortens the time for which the triggers of a scenario of nodes wait, by the index of their steps.
 	Patience map[int]time.Duration `json:",omitempty"`
@@ -290,6 +294,9 @@ type Request struct {
 
 	Stop *Stop `json:",omitempty"` // for a debugger
 }
+
+// Draws reports whether a request asks for a run that the harness chooses.
+func (r *Request) Draws() bool { return r.Redraw > 0 || r.Seek != "" }
 
 // An Ending says whether a run has failed, and how.
 type Ending string

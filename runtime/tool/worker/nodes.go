@@ -54,7 +54,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 		return false, nil
 	}
 	n.SetExperiment(request.Experiment)
-	if request.Redraw > 0 {
+	if request.Draws() {
 		return false, nil
 	}
 	// Converting a byte input costs about as much as running it, so it is done only on demand.
@@ -80,7 +80,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 // run of a process, and not in the second. The run that counts repeats any failure or mistake.
 func (s *server) rehearse(input []byte) {
 	r := s.run
-	if r.nodes == nil || r.request.Redraw > 0 || !(ijon.Run{}).Race() {
+	if r.nodes == nil || r.request.Draws() || !(ijon.Run{}).Race() {
 		return
 	}
 	narrate.Stop()

@@ -166,6 +166,8 @@ func (r *runner) invoke(t *testing.T) {
 		r.aborted = r.nodes.Draw(&r.outcome)
 	case r.request.Redraw > 0:
 		r.aborted = r.nodes.Redraw(input, r.request.Redraw, &r.outcome)
+	case r.request.Seek != "":
+		r.aborted = r.nodes.Seek(input, r.request.Seek, &r.outcome)
 	case r.adopts:
 		r.aborted = r.nodes.Adopt(input, &r.outcome)
 	case r.nodes != nil:

@@ -79,7 +79,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		s.played.Workloads = s.run.outcome.Workloads
 		o.Played = s.played
 	}
-	if s.run.request.Redraw > 0 && o.Ending != wire.OK {
+	if s.run.request.Draws() && (o.Ending != wire.OK || s.run.request.Touch) {
 		o.Input = s.run.nodes.Drawn()
 	}
 	if s.run.request.Touch {

@@ -97,7 +97,7 @@ func (r *Runner) Do(ctx context.Context, q wire.Request) (wire.Outcome, error) {
 	for again := 1; again < MaxIdleDeaths && r.retries(err); again++ {
 		o, err = r.once(ctx, q)
 	}
-	if answersWithInput := q.Read || q.Redraw > 0; !answersWithInput {
+	if answersWithInput := q.Read || q.Draws(); !answersWithInput {
 		o.Input = q.Input
 	}
 	if o.Played != nil {

@@ -114,7 +114,7 @@ func (in *Input) Inconclusive(v *rules.Verdict) error {
 	switch lacking := v.LacksValue(); {
 	case lacking != nil:
 		return in.Scenario.Errorf(lacking.Pos, "%s", quote.Line(lacking.Msg))
-	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == rules.Unrepeated:
+	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0 || v.StageIsGone), v.Result == rules.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result == rules.Inapplicable:
 		advice := errTriggerGone

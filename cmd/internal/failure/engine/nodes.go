@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/stages"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -14,6 +15,9 @@ import (
 
 func (b *build) judgeNodes(s *scenario.Scenario, n int) (*rules.Verdict, error) {
 	search := nodes.Search{Scenario: s, Runs: n, Annotations: b.Annotations, Items: b.Items, IsRemoved: b.isRemoved}
+	if p := stages.Of(b.Harness, s.Stages.Suspicion); p != nil && s.Stages.IsComplete() && s.Expect != "" && n > 0 {
+		return p.Judge(b.ctx, search)
+	}
 	return search.Judge(b.Player(b.ctx))
 }
 

@@ -84,6 +84,8 @@ func annotatedChecks(items []ijon.Item) (names []string) {
 		for _, bin := range item.Bins {
 			switch {
 			case bin.Kind != ijon.Never:
+			case item.IsSuspicion():
+				names = append(names, "never "+item.Name)
 			case slices.Contains([]string{"point", "cross", "trans", "seq"}, item.Kind):
 				names = append(names, "never "+item.Title()+": "+bin.Name)
 			default:

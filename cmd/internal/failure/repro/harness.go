@@ -31,6 +31,33 @@ func (h Harness) Player(ctx context.Context) rules.Player {
 	return func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] { return h.Each(ctx, inputs, false) }
 }
 
+// Touching returns the harness with a runner whose outcomes say what their runs have touched.
+func (h Harness) Touching() Harness {
+	h.Runner = touching{h.Runner}
+	return h
+}
+
+type touching struct{ Runner }
+
+func (t touching) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	return t.Runner.Ask(ctx, func(yield func(wire.Request) bool) {
+		requests(func(r wire.Request) bool {
+			r.Touch = true
+			return yield(r)
+		})
+	})
+}
+
+func (t touching) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error] {
+	return t.Ask(ctx, func(yield func(wire.Request) bool) {
+		inputs(func(input []byte) bool { return yield(wire.Request{Input: input, Trace: trace}) })
+	})
+}
+
+func (t touching) Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error) {
+	return AskOne(ctx, t, wire.Request{Input: input, Trace: trace})
+}
+
 // Read asks a harness for the scenario of an input, and for its settings and machines. That takes no run, so a hang
 // has a scenario too. The scenario is nil if the harness does not work with the settings of the input.
 func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, *wire.Played, error) {

@@ -59,6 +59,7 @@ func RecordNodes(s *scenario.Scenario, p *wire.Played) {
 	s.Forget()
 	s.Ready = p.Ready
 	s.Saw = nil
+	s.Stages = scenario.Stages(p.Stages)
 	if !s.IsShrunk() { // the scenario has so many steps that no other run would have all their effects
 		return
 	}

@@ -24,7 +24,7 @@ const (
 // If height is positive, the diagram has at most that many lines below the names of the machines:
 // long labels are cut, and adjacent rows are folded into a line that counts them. A long quiet
 // phase is then always folded. The rows that have led to the two sides of a disagreement are marked [1] and [2], and are
-// never folded, even if that takes more lines.
+// never folded, even if that takes more lines. Nor are the stages of a suspicion and their messages, and no trigger is cut.
 func (s *Story) Diagram(height int, margin func(event int) string) string {
 	lines := s.lines()
 	if len(lines) == 0 {
@@ -78,15 +78,13 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 }
 
 // caption returns the text to the left of a fold's lanes: the number and kind of its event, as in "4 tick", or a range
-// of events, as in "4 to 9". The number is omitted if the previous event has the same number, as the cue and the action
-// of one step do.
+// of events, as in "4 to 9". It leaves out a step whose trigger does not fit, which gets a line across the lanes.
 func (d *drawing) caption(f fold, previous int) string {
-	margin := d.margin(d.numberOf(f.event()))
 	if d.spansNumbers(f) {
-		return fmt.Sprintf("%sto %d", margin, d.numberOf(f.lastEvent()))
+		return fmt.Sprintf("%sto %d", d.margin(d.numberOf(f.event())), d.numberOf(f.lastEvent()))
 	}
-	if d.numberOf(f.event()) == d.numberOf(previous) {
-		margin = d.margin(noEvent)
+	if d.hasLongTrigger(f) {
+		return ""
 	}
 	kind := d.events[f.event()].kind
 	widest := widestKind
@@ -94,7 +92,26 @@ func (d *drawing) caption(f fold, previous int) string {
 		kind = d.eventsOf(f)
 		widest = widestStep
 	}
-	return margin + cut(quote.Line(kind), widest)
+	return d.number(f, previous) + cut(quote.Line(kind), widest)
+}
+
+// number returns the margin of a fold. It is blank if the previous event has the same number, as the cue and the action
+// of one step do.
+func (d *drawing) number(f fold, previous int) string {
+	if d.numberOf(f.event()) == d.numberOf(previous) {
+		return d.margin(noEvent)
+	}
+	return d.margin(d.numberOf(f.event()))
+}
+
+// across returns the lines of a text that follows a margin, and takes the whole width of the diagram.
+func across(margin, text string) []string {
+	lines := wrapped(quote.Line(text), max(diagramWidth-width(margin), leastLabel))
+	lines[0] = margin + lines[0]
+	for i := 1; i < len(lines); i++ {
+		lines[i] = strings.Repeat(" ", width(margin)) + hangingIndent + lines[i]
+	}
+	return lines
 }
 
 // numberOf returns the number that the timeline gives the event of a line. The two differ only in a harness of nodes,
@@ -115,6 +132,9 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 		var left string
 		if f.lastEvent() != last {
 			left = d.caption(f, last)
+			if d.hasLongTrigger(f) {
+				text = append(text, across(d.number(f, last), d.eventsOf(f))...)
+			}
 			last = f.lastEvent()
 		}
 		left += d.blankCaption[width(left):] // pad the caption
@@ -130,8 +150,12 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 		} else if alike {
 			what = d.address(row) + what
 		}
-		showsLie := len(f) == 1 && f[0].lie != 0 && f[0].vital
-		parts := d.label(quote.Line(what), quote.Line(d.changes(f, subject)), wrap || showsLie)
+		isWhole := len(f) == 1 && f[0].isWhole() || d.namesTrigger(f)
+		changes := quote.Line(d.changes(f, subject))
+		if isWhole && !wrap && len(f) > 1 {
+			changes = cut(changes, d.labelWidth/2)
+		}
+		parts := d.label(quote.Line(what), changes, wrap || isWhole)
 		text = append(text, left+lanes+parts[0])
 		for _, part := range parts[1:] {
 			text = append(text, d.blankCaption+emptyLanes+hangingIndent+part)
@@ -185,7 +209,7 @@ const (
 
 // label returns the lines that say what happens and what it changes. If the label is cut, the
 // changes keep up to half of the room.
-func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
+func (d *drawing) label(what, changes string, wrap bool) []string {
 	if what != "" && changes != "" {
 		changes = leadsTo + changes
 	}
@@ -194,15 +218,18 @@ func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
 		what = cut(what, max(room-width(changes), room/2))
 		return []string{cut(what+changes, room)}
 	}
-	text := what + changes
-	for width(text) > room {
+	return wrapped(what+changes, room)
+}
+
+// wrapped divides a text into lines of some columns. The further lines leave room for a hanging indent.
+func wrapped(text string, columns int) (lines []string) {
+	for room := columns; width(text) > room; room = columns - len(hangingIndent) {
 		first := prefix(text, room)
 		if space := strings.LastIndexByte(first, ' '); space > len(first)/2 {
 			first = first[:space] // break between words, since that keeps over half of the line
 		}
 		lines = append(lines, first)
 		text = strings.TrimLeft(text[len(first):], " ")
-		room = d.labelWidth - len(hangingIndent)
 	}
 	return append(lines, text)
 }

@@ -135,7 +135,7 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	return folds
 }
 
-// historyFolds returns how many of the boundaries at starts keep the histories of a disagreement apart.
+// historyFolds returns how many of the boundaries at starts keep rows apart that are never folded.
 func historyFolds(lines []line, starts []int) (n int) {
 	for _, i := range starts {
 		if lines[i-1].standsAlone() || lines[i].standsAlone() {

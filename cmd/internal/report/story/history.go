@@ -9,7 +9,7 @@ import (
 )
 
 // This file finds the rows of a run of nodes that explain its failure: the histories of two decisions that disagree,
-// and what goes on in a recovery that stalls.
+// the messages that the stages of a suspicion need, and what goes on in a recovery that stalls.
 
 // longestHistory is how many rows lead to a decision at most, with the decision.
 const longestHistory = 6
@@ -39,14 +39,13 @@ func (s *Story) markHistories(earlier, later int) {
 // If a node has sent a message on a timer, the history goes on with the same decision of that node. If it has decided
 // on a timer, the history goes on with its latest message.
 func (s *Story) history(id int) (rows []int) {
-	rowOf := func(id int) int { return slices.IndexFunc(s.Rows, func(r Row) bool { return id != 0 && r.id == id }) }
-	for i := rowOf(id); i >= 0 && len(rows) < longestHistory; {
+	for i := s.rowOf(id); i >= 0 && len(rows) < longestHistory; {
 		rows = append(rows, i)
 		row := s.Rows[i]
 		statement := s.Rows[rows[0]].Text
 		isRequest := row.Kind == Act && row.Text != statement
 		if row.after != 0 || isRequest {
-			i = rowOf(row.after)
+			i = s.rowOf(row.after)
 			continue
 		}
 		earlier := s.Rows[:i]
@@ -56,6 +55,20 @@ func (s *Story) history(id int) (rows []int) {
 		}
 	}
 	return rows
+}
+
+// rowOf returns the index of the row with an ID, or -1.
+func (s *Story) rowOf(id int) int {
+	return slices.IndexFunc(s.Rows, func(r Row) bool { return id != 0 && r.id == id })
+}
+
+// markStage marks the last row, which is a stage. It also marks the message or request whose handling has passed the
+// stage, and the one whose handling has sent that message.
+func (s *Story) markStage() {
+	const rows = 3
+	for i, n := len(s.Rows)-1, 0; i >= 0 && n < rows; i, n = s.rowOf(s.Rows[i].after), n+1 {
+		s.Rows[i].staged = true
+	}
 }
 
 // markLies marks the first row of each of the last lies, and the last row of all, so that a diagram shows their values.
@@ -78,7 +91,10 @@ func (s *Story) markLies() {
 }
 
 // standsAlone reports whether a diagram never folds the row.
-func (r Row) standsAlone() bool { return r.sides != 0 || r.lie != 0 && r.vital }
+func (r Row) standsAlone() bool { return r.sides != 0 || r.isWhole() }
+
+// isWhole reports whether a diagram neither folds the row nor cuts its text.
+func (r Row) isWhole() bool { return r.staged || r.lie != 0 && r.vital }
 
 func lastIndex(rows []Row, f func(Row) bool) int {
 	for i, r := range slices.Backward(rows) {

@@ -159,6 +159,9 @@ func (r *reader) addRecord(kind Kind, rec wire.Record, text string) {
 	row.triggers = rec.Kind == wire.TriggerReached
 	row.id = rec.ID
 	row.after = rec.After
+	if rec.Kind == wire.NodeAction && rec.Name == wire.StagePassed {
+		r.markStage()
+	}
 	if rec.Rival != 0 {
 		r.markHistories(rec.Rival, rec.After)
 	}

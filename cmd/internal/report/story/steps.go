@@ -29,6 +29,24 @@ func (e event) passesTime() bool { return e.part == wire.StepCue || e.part == wi
 
 func (e event) isRecovery() bool { return e.part == wire.RecoveryPhase }
 
+// hasTrigger reports whether a cue of a fold is a trigger.
+func (s *Story) hasTrigger(f fold) bool {
+	return slices.ContainsFunc(f, func(l line) bool {
+		e := s.events[l.Event]
+		return e.part == wire.StepCue && strings.HasPrefix(e.kind, "when ")
+	})
+}
+
+// hasLongTrigger reports whether a fold lies within a step that has a trigger, and does not fit to the left of the lanes.
+func (s *Story) hasLongTrigger(f fold) bool {
+	return !s.spansNumbers(f) && s.hasTrigger(f) && width(s.eventsOf(f)) > widestStep
+}
+
+// namesTrigger reports whether the label of a fold has the text of a trigger.
+func (s *Story) namesTrigger(f fold) bool {
+	return s.spansNumbers(f) && s.hasTrigger(f) || len(f) == 1 && f[0].triggers
+}
+
 // weighSteps adjusts the weights of the lines, and reports for each line whether it is routine. A line is routine if it
 // precedes the first step, or if it recurs often in one event without changing a role, as a heartbeat does.
 func (s *Story) weighSteps(lines []line) (routine []bool) {

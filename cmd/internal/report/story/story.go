@@ -52,6 +52,7 @@ type Row struct {
 	id, after int   // see wire.Record
 	lie       int   // the same number, other than 0, for the rows of one lie
 	sides     uint8 // bit 0 or 1 is set if it has led to the earlier or the later side of a disagreement
+	staged    bool  // it is a stage of a suspicion, or a message or request that has led to one
 }
 
 // Kind is what happens in a row.

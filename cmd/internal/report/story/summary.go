@@ -14,7 +14,7 @@ import (
 // summary says what happens in a fold.
 func (s *Story) summary(f fold) string {
 	// If a step's cue and action do not both fit in the caption, the label repeats them.
-	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep
+	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep && !s.hasLongTrigger(f)
 	if s.spansNumbers(f) || actionIsCut {
 		return s.eventsOf(f)
 	}

@@ -28,6 +28,16 @@ func Record(r wire.Record) {
 	current.update(func(e *event) { e.entries = append(e.entries, entry{text: r.String(), record: &r}) })
 }
 
+// Reserve keeps a place in the timeline for records that only the end of the run decides on. The result adds one there.
+func Reserve() func(wire.Record) {
+	if current == nil {
+		return Record
+	}
+	later := new([]wire.Record)
+	current.update(func(e *event) { e.entries = append(e.entries, entry{later: later}) })
+	return func(r wire.Record) { *later = append(*later, r) }
+}
+
 // annotationMark begins the line with which package ijon logs the value of an annotation.
 const annotationMark = "    ijon "
 
@@ -40,6 +50,9 @@ func (t *Timeline) Records() (records []wire.Record) {
 		var latest wire.Record
 		for _, x := range e.entries {
 			switch {
+			case x.later != nil:
+				records = append(records, *x.later...)
+				continue
 			case x.record != nil:
 				latest = *x.record
 			case strings.HasPrefix(x.text, annotationMark):

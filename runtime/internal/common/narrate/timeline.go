@@ -38,7 +38,8 @@ type entry struct {
 	text     string // the line, or the description of a message
 	from, to int    // the ends of a link; bit masks of nodes for a partition
 
-	record *wire.Record // what a line of nodes stands for, or nil
+	record *wire.Record   // what a line of nodes stands for, or nil
+	later  *[]wire.Record // if set, the entry is no line, but a place for these; see [Reserve]
 }
 
 // An Action is something that happens to the network.

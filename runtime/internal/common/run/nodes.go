@@ -24,6 +24,8 @@ type Nodes interface {
 	RecoveryHasAsked() bool
 	// Redraw draws a run that is based on the scenario in input, outside a search; see [wire.Request].Redraw.
 	Redraw(input []byte, steps int, o *Outcome) error
+	// Seek is like Redraw for a search for a goal; see [wire.Request].Seek.
+	Seek(input []byte, goal string, o *Outcome) error
 	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
 	SetExperiment(x *wire.Experiment)
 	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
@@ -37,6 +39,6 @@ type Nodes interface {
 	Adopt(input []byte, o *Outcome) error
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
-	// Drawn returns the scenario of the latest run, which must come from Draw or Redraw.
+	// Drawn returns the scenario of the latest run, which must come from Draw, Redraw or Seek.
 	Drawn() []byte
 }

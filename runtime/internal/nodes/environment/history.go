@@ -17,6 +17,7 @@ type history struct {
 	own    int // the failing statement, or 0
 
 	stated map[uint64]int // the first statement of an agree annotation on each key
+	stages []passedStage  // of all attempts
 
 	taken origin // of the message that was sent or taken from a link last
 }

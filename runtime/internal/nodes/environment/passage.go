@@ -50,6 +50,9 @@ func (w *World) match(p *ijon.Passage, node int) {
 	}
 	p.Moment, p.Node = w.passages.moment, nodeValues[node]
 	v := ijon.Run{}.Match(p, func(a ijon.Advance) {
+		if a.Distance == 0 && ijon.Tracing() {
+			w.noteStage(a, *p, node)
+		}
 		if w.guide != nil {
 			w.guide.Advance(a, node)
 		}

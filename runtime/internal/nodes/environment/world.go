@@ -28,6 +28,7 @@ type World struct {
 	Tally     Tally                 // of the latest run
 	Ledger    Ledger                // of the latest run
 	Plan      *course.Plan          // if set, the timeline of the next run names the steps of this plan
+	Sought    string                // a suspicion whose stages that timeline marks in any case, or ""
 	States    *states.Table
 	Files     []string       // the names of the files of records that any run has opened
 	HasDirs   bool           // a node has asked for its directory in any run
@@ -175,6 +176,7 @@ func (w *World) oversee(seed uint64, play func()) {
 	if ijon.Tracing() {
 		ijon.Run{}.OnStatement(w.onStatement)
 		defer ijon.Run{}.OnStatement(nil)
+		defer w.traceStages()
 	}
 	defer sharing.End()
 	defer w.keepFirstFailure()

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
@@ -75,6 +76,7 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Hash = tally.Hash
 	p.Lasted = r.world.Waited()
 	p.Tasks = tally.Tasks
+	p.Stages = stagesOf(r.latest.scenario.Stages.Suspicion)
 	p.Checks = append(p.Checks, tally.Checks...)
 	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
 	r.reportLimits(p)
@@ -82,6 +84,16 @@ func (r *Runner) Report(p *wire.Played) {
 	r.reportLedger(p)
 	r.reportSteps(p)
 	p.Sends = r.world.Ledger.SendsAfter(p.Acted)
+}
+
+// stagesOf returns the line "stages" of the latest run. It is zero unless a suspicion is complete or sought.
+func stagesOf(sought string) wire.Stages {
+	for _, a := range narrate.Attempts(sought) {
+		if a.IsComplete() || a.IsSought {
+			return wire.Stages{Suspicion: a.Name, Passed: len(a.Moments), Of: len(a.Stages)}
+		}
+	}
+	return wire.Stages{}
 }
 
 // RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.

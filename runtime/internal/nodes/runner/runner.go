@@ -38,7 +38,7 @@ type Runner struct {
 	search     *strike.Search
 	goal       string       // the value of -goal, or ""
 	mirror     mirror       // copies the generated steps to shared memory, in case the process dies
-	lastRedraw wire.Request // the arguments of the latest call of Redraw
+	lastRedraw wire.Request // the arguments of the latest call of Redraw or Seek
 }
 
 // New returns the runner of a fuzz function.
@@ -158,7 +158,8 @@ func (r *Runner) playScenario(text []byte) (*sim.Violation, error) {
 		return nil, err
 	}
 	r.world.Plan = translated.plan // lets a timeline quote the scenario's steps
-	defer func() { r.world.Plan = nil }()
+	r.world.Sought = translated.scenario.Stages.Suspicion
+	defer func() { r.world.Plan, r.world.Sought = nil, "" }()
 	if known := translated.scenario.Build.Known; known != "" && r.isPlainGoTest { // no command has read that line
 		defer func(before func(*run.Failure) bool) { r.world.IsKnown = before }(r.world.IsKnown)
 		r.world.IsKnown = run.KnownBy(known)

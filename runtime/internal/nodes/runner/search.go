@@ -51,6 +51,21 @@ func (r *Runner) Redraw(input []byte, steps int, o *run.Outcome) error {
 	return r.Draw(o)
 }
 
+// Seek makes a run of a search for a goal, whose first run is a scenario. Calls with the same arguments continue one
+// search.
+func (r *Runner) Seek(input []byte, goal string, o *run.Outcome) error {
+	if bytes.Equal(input, r.lastRedraw.Input) && goal == r.lastRedraw.Seek {
+		return r.Draw(o)
+	}
+	x, err := r.translateValid(input)
+	if err != nil {
+		return err
+	}
+	r.search = strike.New(r.world, wire.Config{Seed: x.course.Seed, Steer: wire.SteerOn, Goal: goal})
+	r.lastRedraw = wire.Request{Input: x.input, Seek: goal}
+	return r.Adopt(input, o)
+}
+
 // Adopt is like [Runner.Run] for an entry of the corpus that [Runner.LeavesOut] has accepted. If the entry is a
 // scenario, the search also learns how it reaches its states.
 func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
@@ -61,8 +76,9 @@ func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
 	if err != nil {
 		return err
 	}
+	onDraw := r.world.OnDraw
 	r.world.OnDraw = nil // the campaign has this input already
-	defer func() { r.world.OnDraw = r.mirror.update }()
+	defer func() { r.world.OnDraw = onDraw }()
 	defer r.notePassed(o)
 	v, err := r.search.Adopt(x.course)
 	if err == nil {
@@ -71,7 +87,7 @@ func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
 	return err
 }
 
-// Drawn returns the scenario of the latest run, which must come from [Runner.Draw] or [Runner.Redraw].
+// Drawn returns the scenario of the latest run, which the search must have made.
 func (r *Runner) Drawn() []byte { return r.textOf(&r.search.Course) }
 
 // Hash identifies what the nodes have done in the latest run, and when.

@@ -88,6 +88,7 @@ func (r *Runner) fromBytes(x *translation) (err error) {
 func (r *Runner) textOf(c *course.Course) []byte {
 	s, _ := c.Write(&r.world.Spec().Setup)
 	s.Run = r.Hash()
+	s.Stages = scenario.Stages(stagesOf(r.goal))
 	return s.Format()
 }
 

@@ -47,6 +47,7 @@ type Verdict struct {
 	NeighborRuns int // for nodes: the runs in Tried that had changed steps; Effective does not count them
 
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
+	StageIsGone bool // if Inapplicable: no run passes an early stage of the scenario's suspicion
 
 	Doubtful []wire.Idle // the steps without recorded effects that may have lost theirs, in every run that passed
 

@@ -1,0 +1,102 @@
+//go:build go1.26
+
+package narrate
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// An Attempt is how far the latest run has got along a suspicion.
+type Attempt struct {
+	*ijon.Suspicion
+	Moments  []int32 // of the stages that it has passed; see [ijon.Run.Furthest]
+	IsSought bool
+}
+
+// IsComplete reports whether the attempt has passed all stages.
+func (a Attempt) IsComplete() bool { return len(a.Moments) == len(a.Stages) }
+
+// mostAttempts is how many suspicions a timeline marks.
+const mostAttempts = 3
+
+// Attempts returns those that are worth marking in the timeline of the latest run, the most telling first. They are the
+// attempts that are complete or sought. If there are none, it is the one that has got furthest, unless that has passed
+// only the first stage of one among several suspicions. Sought is the name or the goal of a suspicion, or "".
+func Attempts(sought string) []Attempt {
+	var begun []Attempt
+	suspicions := ijon.Run{}.Suspicions()
+	for i, s := range suspicions {
+		isSought := sought != "" && (s.Name == sought || s.Goal == sought)
+		isDeclared := s.Pos != "" // otherwise it stands for a cover that is sought
+		if moments := (ijon.Run{}).Furthest(i); moments != nil && isDeclared && (isSought || !s.Observe) {
+			begun = append(begun, Attempt{s, moments, isSought})
+		}
+	}
+	slices.SortStableFunc(begun, func(a, b Attempt) int { return cmp.Or(b.rank()-a.rank(), len(b.Moments)-len(a.Moments)) })
+	n := 0
+	for n < min(len(begun), mostAttempts) && begun[n].rank() > 0 {
+		n++
+	}
+	if n == 0 && len(begun) > 0 && (len(begun[0].Moments) > 1 || len(suspicions) == 1) {
+		n = 1
+	}
+	return begun[:n]
+}
+
+func (a Attempt) rank() int {
+	switch {
+	case a.IsComplete() && a.Never: // it has failed the run
+		return 4
+	case a.IsComplete() && a.IsSought:
+		return 3
+	case a.IsComplete():
+		return 2
+	case a.IsSought:
+		return 1
+	}
+	return 0
+}
+
+var keptName = regexp.MustCompile(`^\pL\w*$`)
+
+// Mark returns the line for the stage at an index, which p has passed. For example:
+//
+//	passes stage 1 of 3 of votesTwice: votes(term, first) on n, with term=2 first=1
+//
+// It leaves out values that are hashes.
+func (a Attempt) Mark(stage int, p *ijon.Passage) string {
+	text := a.Stages[stage].Text
+	var values []string
+	for i, name := range argumentsOf(text) {
+		const mostBits = 40 // a hash has more
+		if value := int64(p.Values[i]); keptName.MatchString(name) && max(value, ^value)>>mostBits == 0 {
+			values = append(values, fmt.Sprintf("%s=%d", name, value))
+		}
+	}
+	if values != nil {
+		text += ", with " + strings.Join(values, " ")
+	}
+	return fmt.Sprintf("passes stage %d of %d of %s: %s", stage+1, len(a.Stages), a.Name, text)
+}
+
+// argumentsOf returns the arguments of the place in the text of a stage, up to the first comma within a string.
+func argumentsOf(stage string) (args []string) {
+	place, rest, _ := strings.Cut(stage, "(")
+	if strings.Contains(place, " ") { // the parenthesis is in a condition
+		return nil
+	}
+	list, _, _ := strings.Cut(rest, ")")
+	for arg := range strings.SplitSeq(list, ",") {
+		if len(args) == ijon.MaxValues || strings.Count(arg, `"`)%2 != 0 {
+			break
+		}
+		args = append(args, strings.TrimSpace(arg))
+	}
+	return args
+}
