@@ -5,6 +5,7 @@ package ijon
 import (
 	"slices"
 	"strings"
+	"sync/atomic"
 )
 
 // matcher has the attempts of all suspicions in the current run. Its memory is bounded by [MaxAttempts].
@@ -197,6 +198,9 @@ func (u use) advance(p *Passage) (_ Advance, isNews bool) {
 		return a, true
 	}
 	u.count(s.bin + 1 + uint32(held))
+	if p.Repeats > 0 && u.counted {
+		atomic.AddUint64(&hits[s.bin+1+uint32(held)], uint64(p.Repeats))
+	}
 	a.Distance = uint64(conditions-held-1)*Conjunct + least
 	if s.nearest != 0 && a.Distance >= s.nearest {
 		return a, false

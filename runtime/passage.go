@@ -12,6 +12,8 @@ type Passage struct {
 	Missed uint8 // 0, or 1 + the index of the first part of the annotation's clause if that is false
 	Margin uint8 // of that part; see [Conjunct]
 
+	Repeats uint32 // a miss stands for so many further ones
+
 	// Moment increases from passage to passage, and is above 0. But the passages of one event have the same, such as
 	// those of a partition for each node, so that the event takes an attempt only one stage further.
 	Moment int32

@@ -54,7 +54,7 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
 	if c, ok := c.(*cluster.Cluster); ok {
 		d.inside, _ = spec.Access(c)
-		d.sessions = &d.inside.Sessions
+		d.sessions, d.inside.Workloads = &d.inside.Sessions, true
 	}
 	_, hasSteps := c.(declarer)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
@@ -117,7 +117,7 @@ func (d *driver) begin(at route, what string) *op {
 // succeeded. If not, f may still be running.
 func (d *driver) perform(o *op, f func() (string, error)) bool {
 	var result string
-	invocation := player.Invoke(o.what, o.machine)
+	invocation, request := player.Invoke(o.what, o.machine), player.BeginRequest(o.kind(), o.machine)
 	done, timer := make(chan error, 1), time.NewTimer(o.demand.timeout(d.Timeout))
 	o.client.timer = timer
 	defer timer.Stop()
@@ -139,6 +139,7 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 	if o.ended = d.cluster.Now(); o.err == nil {
 		d.clock++
 		o.result, o.ack = result, d.clock
+		request.Answer()
 	}
 	printLine(o)
 	d.count(o)

@@ -8,7 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A declaredState is an annotation or item that a scenario can name.
+// A declaredState is an annotation, an item or a stage that a scenario can name.
 type declaredState struct {
 	Name, short string
 	Bins        []string
@@ -17,14 +17,18 @@ type declaredState struct {
 	Holds       bool       // a machine keeps its value
 	Ranked      bool       // its values are records
 	Near        bool       // they are near misses of a property
-	Group       uint64     // if it crosses two machines
+	Group       uint64     // if only the harness sees its visits: it crosses two machines, or is a stage
 	Item        *ijon.Item // if it is one of a group
 	ijon.Clauses
+
+	Suspicion *ijon.Suspicion // if it is a stage, its near misses, or its max or min
+	Passed    int             // how many stages of that a run has passed there
 }
 
 // DeclaredStates returns those of the program.
 func DeclaredStates() (all []declaredState) {
-	for _, a := range ijon.Annotations() {
+	annotations, suspicions := ijon.Annotations(), ijon.Run{}.Suspicions()
+	for id, a := range annotations {
 		if near := a.NearName(); near != "" {
 			all = append(all, declaredState{Name: near, AnyValue: true, Holds: true, Ranked: true, Near: true, Clauses: a.Clauses})
 		}
@@ -41,8 +45,12 @@ func DeclaredStates() (all []declaredState) {
 			all = append(all, declaredState{Name: a.AntecedentName(), Clauses: a.Clauses})
 		default:
 			d.AnyValue, d.Holds, d.Ranked = true, true, true
+			d.Suspicion, d.Passed = scoredStage(suspicions, ijon.ID(id))
 		}
 		all = append(all, d)
+	}
+	for _, s := range suspicions {
+		all = append(all, stagesOf(s, annotations)...)
 	}
 	items := ijon.Items()
 	for i := range items {

@@ -78,6 +78,7 @@ type status struct {
 	Tally Tally
 
 	Readings Readings
+	Misses   Misses
 
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -36,6 +37,29 @@ func (e *Executor) account() *wire.Account {
 	e.countChecks(a, &block.Status.Readings)
 	block.Status.Tally.Errors.AddTo(a)
 	return a
+}
+
+// traits returns the settings of the latest run, and the operations and faults of its steps, also of those before a
+// snapshot.
+func (e *Executor) traits() (all []wire.Trait) {
+	for _, s := range e.Settings {
+		all = append(all, wire.Trait{Kind: wire.TraitSetting, Name: s.Name, Value: s.Value})
+	}
+	add := func(t wire.Trait) {
+		if !slices.Contains(all, t) {
+			all = append(all, t)
+		}
+	}
+	block := e.sharedBlock()
+	for i := range block.Status.Times() {
+		switch step := &block.Script.Steps[i]; {
+		case step.Verb == scenario.Do:
+			add(wire.Trait{Kind: wire.TraitOperation, Name: e.Operations[step.Amount].Name})
+		case isFault(step.Action()):
+			add(wire.Trait{Kind: wire.TraitFault, Name: step.Action().Verb})
+		}
+	}
+	return all
 }
 
 // builtIn returns what fails a run although the harness has no check for it.

@@ -14,6 +14,8 @@
 //	meter.go      measures those runs for the account of the search
 //	search.go     joins package search to the engine; drawn.go makes its runs, and check.go compares them with replays
 //
+// A search refuses a suspicion that names a machine or an operation which the cluster lacks (suspicions.go).
+//
 // A recheck also covers the restarts that checks and views make. A request that still waits in the recheck, but may
 // yet end, gets only a note.
 //

@@ -34,6 +34,9 @@ type searcher struct {
 }
 
 func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
+	if err := e.checkSuspicions(config.Goal); err != nil {
+		return nil, err
+	}
 	swept, err := readCrosses(config.Profile)
 	if err != nil {
 		return nil, fmt.Errorf("the sweep so far: %w", err)
@@ -127,7 +130,13 @@ func topics(goal string) (all []feature.Topic) {
 	}
 	suggested := len(ijon.Functions()) > 0
 	narrow := goal == ijon.ChangeGoal || goal == ijon.MutantGoal
+	places := placesOf(goal)
 	for _, d := range compiled.DeclaredStates() {
+		if d.Suspicion != nil {
+			d.Clauses = d.Suspicion.Clauses
+		} else if places[d.Name] {
+			d.Goal = goal
+		}
 		minor := goal != "" && d.Goal != goal
 		if minor && narrow || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
 			continue
@@ -138,6 +147,9 @@ func topics(goal string) (all []feature.Topic) {
 			if d.Item != nil {
 				t.Grid = feature.NewGrid(d.Item)
 			}
+		}
+		if d.Suspicion != nil && !minor {
+			t.Suspicion, t.Passed, t.Completes, t.Written = d.Suspicion.Name, d.Passed, d.Passed == len(d.Suspicion.Stages), true
 		}
 		t.Valued, t.Changes, t.Spans = d.AnyValue || len(d.Bins) > 0, d.Holds && len(d.Bins) > 0, d.Group != 0
 		if d.Near { // every property has one, whether or not it was meant to guide

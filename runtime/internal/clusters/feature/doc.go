@@ -19,6 +19,9 @@
 // where the obligation opens, and NAME where it is fulfilled. New code is the first new statement that a step has
 // reached, or a new edge. A new result is the first success of an operation, or a new error from it.
 //
+// Each stage of a suspicion is a written state, such as votesTwice/2, and its near misses are records. A stage keeps a
+// few scenarios, which take turns. [Table.PickStage] prefers the furthest stages (stages.go).
+//
 // # Priority
 //
 // [Table.Pick] draws a kind of feature by a fixed weight, and takes the feature of that kind whose load is

@@ -35,6 +35,8 @@ type Feature struct {
 	Trigger *scenario.Trigger // at which a step waits for it, or nil; the caller must not change it
 	Entry   *Entry            // the cheapest scenario that has reached it, or nil
 
+	spares []*Entry // of a stage: further entries, which take turns with Entry
+
 	Injections int  // the steps that have acted at it
 	Actions    *Row // its row in the cross of states, from its first injection on
 	Cases      *Row // its row in the sweep, once a step can wait for it

@@ -25,6 +25,10 @@ type Topic struct {
 	Grid  *Grid  // of an item that has a goal, or nil
 	Minor bool   // it is outside the goal of the search, and leaves half of the table to that
 
+	Suspicion string // of which it is a stage, or the near misses or records of one; or ""
+	Passed    int    // how many stages of that a run has passed there
+	Completes bool   // those are all
+
 	RareCall string // the rare system call that it stands for, or ""
 	Callers  string // the system call whose callers are its values, or ""
 

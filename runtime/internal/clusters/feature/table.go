@@ -157,7 +157,7 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 		f.sampled, t.sampled = true, append(t.sampled, f)
 	}
 	at.Cost += stepCost * float64(at.Step)
-	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at, waits) {
+	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && (f.Entry.yieldsTo(at, waits) || f.lacksWay(at, waits)) {
 		f.offer, t.offers = t.runs, append(t.offers, offer{f, at, waits})
 	}
 }
@@ -221,6 +221,7 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 			longest := slices.MaxFunc(t.offers, func(a, b offer) int { return a.Step - b.Step })
 			run = e.Run.first(longest.Step)
 		}
+		f.spareEntry()
 		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, cost: o.Cost}
 		if e.Failed {
 			f.Entry.tries = patience

@@ -85,6 +85,7 @@ func (h *Harness) Run() {
 		h.awaitObligations()
 	}
 	h.checkStarts()
+	h.settlePassages(h.failNever)
 	os.Exit(0)
 }
 
@@ -107,6 +108,7 @@ func New(c *spec.Spec) *Harness {
 	_, err = share(first)
 	must(err)
 	h.reporter = observe(c.OneProcess)
+	passages.harness = h
 	c.Run = ofWorkloads{h, &h.block.Status.Tally}
 	return h
 }
@@ -271,10 +273,11 @@ func (h *Harness) listen() {
 		must(err)
 		switch from, at := int(m.From), time.Duration(m.At); m.Kind {
 		case abi.MailGone:
+			h.crashed(from, at-abi.MinLatency, strings.HasPrefix(text, "power "))
 			h.ended(from, at, text)
 			h.dropObligations(from, at-abi.MinLatency)
 		case abi.MailVisit:
-			if at -= abi.MinLatency; !h.obliged(from, at, text) {
+			if at -= abi.MinLatency; !h.passed(from, at, text) && !h.obliged(from, at, text) {
 				h.visited(from, at, parseVisit(text))
 			}
 		case abi.MailExamined:

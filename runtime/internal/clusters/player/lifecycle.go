@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
@@ -78,6 +79,7 @@ func (h *Harness) boot(m int) {
 	h.block.Credit.Listened[m] = 0
 	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
 	l.starts = append(l.starts, l.began)
+	reportEvent(ijon.Passage{Place: ijon.PlaceStart}, spec.Only(m))
 	must(boot(m, &l.program))
 }
 

@@ -92,7 +92,7 @@ func (h *Harness) do(s *compiled.Step, at time.Duration, on spec.Set) {
 func (h *Harness) callUnsearched(s *compiled.Step, machine int) {
 	workOnlyFor(control.RequestOf(s.Number))
 	h.block.Credit.Calls[control.RequestOf(s.Number)]++
-	h.Operations[s.Amount].Do(h.names[machine], nil)
+	h.perform(&h.Operations[s.Amount], h.names[machine], nil)
 	h.block.Credit.Calls[control.RequestOf(s.Number)]--
 }
 
@@ -141,13 +141,26 @@ func (h *Harness) attempt(c *request) error {
 	}
 	workOnlyFor(control.RequestOf(c.step.Number))
 	h.block.Credit.Calls[control.RequestOf(c.step.Number)]++
-	err := c.Do(c.machine, c.step.Args.Unpack())
+	err := h.perform(c.Operation, c.machine, c.step.Args.Unpack())
 	h.block.Credit.Calls[control.RequestOf(c.step.Number)]--
 	workOnlyFor(0) // the checks that follow are no part of the request
 	for _, resource := range c.Makes {
 		if err == nil && !slices.Contains(h.made, resource) {
 			h.made = append(h.made, resource)
 		}
+	}
+	return err
+}
+
+// perform calls the function of an operation, and tells the suspicions. A workload does the latter itself.
+func (h *Harness) perform(o *spec.Operation, machine string, args scenario.Choices) error {
+	var r Request
+	if !o.OfWorkload {
+		r = BeginRequest(o.Name, machine)
+	}
+	err := o.Do(machine, args)
+	if err == nil {
+		r.Answer()
 	}
 	return err
 }

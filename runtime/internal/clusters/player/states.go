@@ -123,9 +123,14 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 	if v.Group != 0 {
 		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
-	if !v.Stops && !v.asks {
-		return
+	if v.Stops || v.asks {
+		h.respond(m, v, fires)
 	}
+}
+
+// respond gives the waiting step its cue if a visit of its trigger counts, and otherwise lets the machine go on.
+func (h *Harness) respond(m int, v *visitReport, fires bool) {
+	s, t := h.waiting, &h.shared.Trigger
 	waiter := h.reporter.waiterOf(v)
 	if fires {
 		holders, _ := h.holders(s.On.Name, s.On.Value)

@@ -217,6 +217,7 @@ func (h *Harness) act(s *compiled.Step, at time.Duration, from, to spec.Set) {
 	}
 	must(publish(at))
 	h.watchFaults()
+	h.awaitFaults()
 	h.noteAfterView(s, from)
 	if s.Verb == scenario.Wait {
 		return
@@ -291,4 +292,5 @@ func (h *Harness) healAll() {
 	h.shorten(at, func(f *compiled.Injection) bool { return f.Until == compiled.Open })
 	h.admit(h.names.Servers(), at)
 	must(publish(at))
+	h.awaitFaults()
 }

@@ -90,7 +90,7 @@ func (l *visitLog) change(name, by, value uint64) bool {
 }
 
 func (r *reporter) hear(v ijon.Visit) {
-	if seen, ok := v.Named(); ok {
+	if seen, ok := v.Named(); ok && !passages.judge.takes(seen) {
 		r.visit(seen)
 	}
 }

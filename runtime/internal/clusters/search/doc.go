@@ -11,13 +11,14 @@
 //	keep the scenario for each feature that is new, or now cheaper     package feature
 //
 // A mutator is a name and a fixed weight for a source of plans. A source says itself whether it has work. There
-// are five types of source:
+// are six types of source:
 //
-//	fresh.go  runs of a new cluster
-//	cases.go  the next open case of the sweep
-//	rare.go   the scenario of a rare feature, and further steps
-//	near.go   an edit of a scenario that the user has committed
-//	goal.go   the episodes that lead to a goal
+//	fresh.go   runs of a new cluster
+//	cases.go   the next open case of the sweep
+//	rare.go    the scenario of a rare feature, and further steps
+//	near.go    an edit of a scenario that the user has committed
+//	stages.go  the scenario of a stage of a suspicion, and further steps
+//	goal.go    the episodes that lead to a goal
 //
 // Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
 // steps and never in time, so one worker with a seed is deterministic while its snapshots fit in memory.
@@ -38,11 +39,12 @@
 //	revisit   plays the scenario of the state or gap with the fewest visits, and tries one of its open cases
 //	inject    plays the scenario of a state, and adds the fault or operation that has been tried least there
 //	continue  plays the scenario of a feature, and draws further steps
+//	stages    plays the way to one of the furthest stages of a suspicion, mostly injects there, and draws further steps
 //	episodes  repeats and varies the steps that lead to a goal, if there is one
 //
 // A mutator with little work, such as changes without an open case, leaves most of its share to the others. With
-// -goal, only the states of that goal count as written (see package feature), and changes, gaps, sites and revisit
-// are off.
+// -goal, only the states of that goal and the annotations that its stages name count as written (see package feature),
+// and changes, gaps, sites and revisit are off. A suspicion can be wrong, so random and outage do not seek its stages.
 //
 // The search does not splice or trim scenarios, mutate them as bytes, or adapt the shares to finds. In measurements
 // with few seeds, none of that finds bugs sooner.

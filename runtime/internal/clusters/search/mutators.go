@@ -43,6 +43,7 @@ func newMutators() []*mutator {
 		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: steers | sweeps, source: casesOf(revisits, generate.Places, generate.Rivals)},
 		{name: "inject", weights: weights{30, 28, 22, 20}, needs: steers, source: rareFeatures{(*feature.Table).Pick, hasTrigger, inject}},
 		{name: "continue", weights: weights{2, 3, 5, 5}, needs: steers, source: rareFeatures{(*feature.Table).Pick, anyFeature, goOn}},
+		{name: "stages", weights: weights{45, 45, 45, 45}, needs: steers | hasSuspicions, source: stages{}},
 		{name: "episodes", weights: weights{60, 60, 60, 60}, needs: steers | hasGoals, source: new(goalEpisodes)},
 	}
 }
@@ -51,12 +52,13 @@ func newMutators() []*mutator {
 type condition uint
 
 const (
-	steers     condition = 1 << iota // steps may wait for states, and runs may use what earlier runs have reached
-	sweeps                           // the user has not said where to look
-	delays                           // goroutines may be delayed at sites
-	hasOutages                       // the harness allows outages
-	hasEditor                        // the user may have scenarios
-	hasGoals                         // some states belong to a goal
+	steers        condition = 1 << iota // steps may wait for states, and runs may use what earlier runs have reached
+	sweeps                              // the user has not said where to look
+	delays                              // goroutines may be delayed at sites
+	hasOutages                          // the harness allows outages
+	hasEditor                           // the user may have scenarios
+	hasGoals                            // some states belong to a goal
+	hasSuspicions                       // some states are stages
 )
 
 // uses reports whether a mutator has a part in the search.
@@ -65,12 +67,13 @@ func (b *board) uses(m *mutator) bool {
 		return m.name == Near
 	}
 	facts := map[condition]bool{
-		steers:     b.Mode != wire.SteerOff,
-		sweeps:     !b.Goal,
-		delays:     len(b.Features.Sites) > 0,
-		hasOutages: b.Spec.LongestOutage > 0,
-		hasEditor:  b.Editor != nil,
-		hasGoals:   len(b.table.Goals()) > 0,
+		steers:        b.Mode != wire.SteerOff,
+		sweeps:        !b.Goal,
+		delays:        len(b.Features.Sites) > 0,
+		hasOutages:    b.Spec.LongestOutage > 0,
+		hasEditor:     b.Editor != nil,
+		hasGoals:      len(b.table.Goals()) > 0,
+		hasSuspicions: b.table.HasSuspicions(),
 	}
 	for fact, holds := range facts {
 		if m.needs&fact != 0 && !holds {

@@ -37,8 +37,9 @@ type Spec struct {
 	Startup       time.Duration
 	Grace         time.Duration
 	OneProcess    bool
-	Exiting       Set // the machines that may exit, but not panic
-	ExitingEarly  Set // those that may exit until they are ready
+	Workloads     bool // it has some of package workload
+	Exiting       Set  // the machines that may exit, but not panic
+	ExitingEarly  Set  // those that may exit until they are ready
 
 	// These point into the user's Cluster, which a client may change during a run.
 	Recovery *time.Duration

@@ -23,6 +23,7 @@ type Cluster struct {
 
 	Secret []scenario.Verb // the faults that open the lock
 	Until  int             // the record from which the until of "step" is true, or 0
+	Staged bool            // the records of the lock are the stages of the suspicion "lock" instead
 
 	Crowd     int    // so many further states, "crowd 0" and so on, take most of the ticks of "often"
 	Busy      bool   // the ticks visit the background sites in turn
@@ -94,6 +95,12 @@ func (c *Cluster) Features() feature.Config {
 		f.Topics = append(f.Topics, feature.Topic{Name: name, Weight: 1, Written: true})
 	}
 	f.Topics = append(f.Topics, feature.Topic{Name: "step", Weight: 1, Written: true, Ranked: true, Topic: monitor.Topic{Valued: true}})
+	for i := 0; c.Staged && i <= len(c.Secret); i++ {
+		f.Topics = append(f.Topics, feature.Topic{
+			Name: stageName(1 + i), Weight: 1, Written: true, Topic: monitor.Topic{Spans: true},
+			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret),
+		})
+	}
 	for i := 0; i < c.Crowd; i++ {
 		f.Topics = append(f.Topics, feature.Topic{Name: "crowd " + strconv.Itoa(i), Weight: 1})
 	}
@@ -104,6 +111,8 @@ func (c *Cluster) Features() feature.Config {
 	}
 	return f
 }
+
+func stageName(number int) string { return "lock/" + strconv.Itoa(number) }
 
 // SiteFunc is the function that has all sites.
 const SiteFunc = "model.serve"

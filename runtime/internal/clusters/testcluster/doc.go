@@ -5,7 +5,8 @@
 //
 // Time passes in ticks of 10 ms. In most ticks a server visits the state "often", and in every hundredth
 // "seldom". The model has a lock: the right fault at each record of "step" sets the next record some ticks
-// later. Its servers store buckets, on which [Operations] work (store.go).
+// later. Those records may also be the stages of a suspicion. Its servers store buckets, on which [Operations] work
+// (store.go).
 //
 // The model also checks each run, and returns an error like a harness that refuses a scenario (check.go).
 // Every step has to keep to the cluster's limits, the text of the scenario has to parse back to the steps that

@@ -192,6 +192,9 @@ func (w *world) runningServer() int {
 }
 
 func (w *world) recordVisit() ijon.NamedVisit {
+	if w.cluster.Staged {
+		return ijon.NamedVisit{Name: stageName(w.record)}
+	}
 	until := w.cluster.Until
 	return ijon.NamedVisit{Name: "step", Value: strconv.Itoa(w.record), Rank: uint64(w.record), Retired: until > 0 && w.record >= until}
 }
@@ -263,7 +266,7 @@ func (w *world) act(s *scenario.Step) error {
 			w.actOn(s, m)
 		}
 	}
-	if secret := w.cluster.Secret; w.triggered && w.trigger.Name == "step" && w.record <= len(secret) &&
+	if secret := w.cluster.Secret; w.triggered && w.trigger.Name == w.recordVisit().Name && w.record <= len(secret) &&
 		s.Verb == secret[w.record-1] && s.Target.Kind == scenario.It && s.Delay == 0 {
 		w.due = w.ticks + 5
 	}

@@ -1,0 +1,180 @@
+//go:build go1.26
+
+package player
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+)
+
+// A judge matches the passages of all machines with the suspicions. The harness makes visits of what comes of that: of
+// each stage that a run passes, of its near misses, and of the records of its max or min.
+type judge struct {
+	suspicions []*ijon.Suspicion
+	passes     [][ijon.MaxStages]int // how often the run has passed each stage
+	violated   map[string]bool       // the checks that have failed as known
+	moment     int32
+
+	matching bool              // it is in ijon.Run.Match
+	stages   []string          // that the latest passage has passed
+	records  []ijon.NamedVisit // that it has set
+}
+
+func (l *passageLog) ownJudge() *judge {
+	if l.judge == nil {
+		all := ijon.Run{}.Suspicions()
+		l.judge = &judge{suspicions: all, passes: make([][ijon.MaxStages]int, len(all)), violated: map[string]bool{}}
+	}
+	return l.judge
+}
+
+// passed takes the report of a machine if it is about a passage, and says whether it was.
+func (h *Harness) passed(from int, at time.Duration, message string) bool {
+	var r passageReport
+	if copy(control.BytesOf(&r), message); r.Call != passageCall {
+		return false
+	}
+	if from == 0 {
+		if len(passages.own) == 0 { // settlePassages has taken it
+			return true
+		}
+		r, passages.own = passages.own[0], passages.own[1:]
+	}
+	passages.ownJudge().moment++
+	for _, m := range r.on.Numbers() {
+		h.pass(m, at, &r)
+	}
+	return true
+}
+
+// crashed matches the end of a process.
+func (h *Harness) crashed(m int, at time.Duration, lostPower bool) {
+	if !(ijon.Run{}).Awaits(ijon.PlaceCrash) && !(ijon.Run{}).Awaits(ijon.PlacePowerCut) {
+		return
+	}
+	h.matchMisses(at)
+	passages.ownJudge().moment++
+	if lostPower {
+		h.pass(m, at, &passageReport{passage: ijon.Passage{Place: ijon.PlacePowerCut}})
+	}
+	h.pass(m, at, &passageReport{passage: ijon.Passage{Place: ijon.PlaceCrash}})
+}
+
+// pass matches a passage of a machine, and makes its visits. It answers the machine if that stands still.
+func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
+	h.failNever(m, h.match(m, at, r.passage))
+	j, fires := passages.judge, false
+	for _, name := range j.stages {
+		v, moment := abi.Visit{Name: monitor.Key(name)}, h.reporter.moment(m)
+		moment.Request = r.request
+		h.block.Monitor.See(&v, &ijon.NamedVisit{Name: name}, moment)
+		if h.waiting != nil && matches(&h.shared.Trigger, &v) {
+			fires = true
+			h.block.Status.OnClients = h.block.Status.OnClients || m == 0 && !spec.Set(h.shared.Trigger.Machines).Has(0)
+		}
+	}
+	for _, seen := range j.records {
+		h.visitFor(m, at, seen)
+	}
+	if fires || r.Stops {
+		h.respond(m, &visitReport{Visit: r.Visit}, fires)
+	}
+}
+
+// match takes the attempts further that wait for a passage, in no simulated time.
+func (h *Harness) match(m int, at time.Duration, p ijon.Passage) (violation *ijon.Violation) {
+	defer ijon.Hide()()
+	j := passages.ownJudge()
+	p.Node, p.Moment = ijon.TextValue(h.names[m]), j.moment
+	j.stages, j.records = nil, nil
+	aside(func() {
+		j.matching = true
+		violation = ijon.Run{}.Match(&p, func(a ijon.Advance) { h.advanced(m, at, a) })
+		j.matching = false
+	})
+	return violation
+}
+
+// advanced notes the progress of a suspicion.
+func (h *Harness) advanced(m int, at time.Duration, a ijon.Advance) {
+	j := passages.judge
+	s := j.suspicions[a.Suspicion]
+	if a.Distance > 0 {
+		near := ijon.NamedVisit{Name: compiled.NearName(s, a.Stage), Value: strconv.FormatUint(a.Distance, 10), Holds: true, Rank: math.MaxUint32 - a.Distance}
+		j.records = append(j.records, near)
+		return
+	}
+	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
+	j.stages = append(j.stages, name)
+	*passes++
+	recordOnLane := func(kind uint8, name, text string) {
+		record(abi.Record{Kind: kind, Machine: uint8(m), At: int64(at)}, name, text)
+	}
+	if h.script.Watch.Annotations && *passes == 1 {
+		recordOnLane(abi.RecordAnnotation, "", fmt.Sprintf("    ijon seq %s: %d/%d %s", s.Name, 1+a.Stage, len(s.Stages), s.Stages[a.Stage].Text))
+	}
+	switch {
+	case !h.script.Watch.Census || m == 0:
+	case *passes <= censusCap:
+		recordOnLane(abi.RecordVisited, name, "")
+	case *passes == censusCap+1:
+		recordOnLane(abi.RecordCapped, name, "")
+	}
+}
+
+// takes keeps a visit that the matcher itself makes, and reports whether it has. Such a record belongs to the machine of
+// the passage, and not to that of the harness. The judge may be nil.
+func (j *judge) takes(seen ijon.NamedVisit) bool {
+	if j == nil || !j.matching {
+		return false
+	}
+	j.records = append(j.records, seen)
+	return true
+}
+
+// failNever fails the run for a suspicion that must never be complete. The violation may be nil.
+func (h *Harness) failNever(m int, v *ijon.Violation) {
+	if v != nil && !passages.judge.violated[v.Oracle] { // a known one in a loop would fill the timeline
+		passages.judge.violated[v.Oracle] = true
+		h.fail(v.Oracle, "on "+h.names[m]+inParentheses(v.Pos)+v.Detail)
+	}
+}
+
+// matchMisses counts the misses that are yet to be reported.
+func (h *Harness) matchMisses(at time.Duration) {
+	for m, miss := range passages.misses().Take {
+		passages.ownJudge().moment++
+		h.match(m, at, miss)
+	}
+}
+
+// settlePassages matches at the end of a run what has not arrived: a client may have passed a stage just before its check
+// fails. What servers have sent is still on its way only if no client can know of it. The argument is called with
+// the result of each match.
+func (h *Harness) settlePassages(never func(m int, v *ijon.Violation)) {
+	for len(passages.own) > 0 {
+		r := passages.own[0]
+		passages.own = passages.own[1:]
+		passages.ownJudge().moment++
+		for _, m := range r.on.Numbers() {
+			never(m, h.match(m, Now(), r.passage))
+		}
+	}
+	h.matchMisses(Now())
+}
+
+// endPassages is called when a process ends. That of the harness has its verdict by then.
+func endPassages() {
+	if h := passages.harness; h != nil {
+		h.settlePassages(func(int, *ijon.Violation) {})
+	}
+}
