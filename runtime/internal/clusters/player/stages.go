@@ -3,8 +3,8 @@
 package player
 
 import (
-	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -14,6 +14,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A judge matches the passages of all machines with the suspicions. The harness makes visits of what comes of that: of
@@ -22,11 +24,20 @@ type judge struct {
 	suspicions []*ijon.Suspicion
 	passes     [][ijon.MaxStages]int // how often the run has passed each stage
 	violated   map[string]bool       // the checks that have failed as known
+	passed     []passedStage         // for a timeline with annotations
 	moment     int32
 
 	matching bool              // it is in ijon.Run.Match
 	stages   []string          // that the latest passage has passed
 	records  []ijon.NamedVisit // that it has set
+}
+
+// A passedStage is a passage that has taken an attempt further.
+type passedStage struct {
+	ijon.Passage
+	suspicion      *ijon.Suspicion
+	stage, machine int
+	at             time.Duration
 }
 
 func (l *passageLog) ownJudge() *judge {
@@ -98,14 +109,14 @@ func (h *Harness) match(m int, at time.Duration, p ijon.Passage) (violation *ijo
 	j.stages, j.records = nil, nil
 	aside(func() {
 		j.matching = true
-		violation = ijon.Run{}.Match(&p, func(a ijon.Advance) { h.advanced(m, at, a) })
+		violation = ijon.Run{}.Match(&p, func(a ijon.Advance) { h.advanced(m, at, &p, a) })
 		j.matching = false
 	})
 	return violation
 }
 
 // advanced notes the progress of a suspicion.
-func (h *Harness) advanced(m int, at time.Duration, a ijon.Advance) {
+func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Advance) {
 	j := passages.judge
 	s := j.suspicions[a.Suspicion]
 	if a.Distance > 0 {
@@ -116,18 +127,15 @@ func (h *Harness) advanced(m int, at time.Duration, a ijon.Advance) {
 	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
 	j.stages = append(j.stages, name)
 	*passes++
-	recordOnLane := func(kind uint8, name, text string) {
-		record(abi.Record{Kind: kind, Machine: uint8(m), At: int64(at)}, name, text)
-	}
-	if h.script.Watch.Annotations && *passes == 1 {
-		recordOnLane(abi.RecordAnnotation, "", fmt.Sprintf("    ijon seq %s: %d/%d %s", s.Name, 1+a.Stage, len(s.Stages), s.Stages[a.Stage].Text))
+	if h.script.Watch.Annotations {
+		j.passed = append(j.passed, passedStage{*p, s, a.Stage, m, at})
 	}
 	switch {
 	case !h.script.Watch.Census || m == 0:
 	case *passes <= censusCap:
-		recordOnLane(abi.RecordVisited, name, "")
+		record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, name, "")
 	case *passes == censusCap+1:
-		recordOnLane(abi.RecordCapped, name, "")
+		record(abi.Record{Kind: abi.RecordCapped, Machine: uint8(m), At: int64(at)}, name, "")
 	}
 }
 
@@ -174,7 +182,39 @@ func (h *Harness) settlePassages(never func(m int, v *ijon.Violation)) {
 
 // endPassages is called when a process ends. That of the harness has its verdict by then.
 func endPassages() {
-	if h := passages.harness; h != nil {
-		h.settlePassages(func(int, *ijon.Violation) {})
+	h := passages.harness
+	if h == nil {
+		return
 	}
+	h.settlePassages(func(int, *ijon.Violation) {})
+	if passages.judge != nil && h.script.Watch.Annotations {
+		aside(h.markStages)
+	}
+}
+
+// markStages adds the stages of some attempts to the lanes of their machines. Only the end of a run shows which attempts
+// have got furthest.
+func (h *Harness) markStages() {
+	passed := passages.judge.passed
+	for _, a := range narrate.Attempts(h.awaitedSuspicion()) {
+		for stage, moment := range a.Moments {
+			isMarked := func(s passedStage) bool { return s.suspicion == a.Suspicion && s.stage == stage && s.Moment == moment }
+			s := &passed[slices.IndexFunc(passed, isMarked)]
+			record(abi.Record{Kind: abi.RecordAnnotation, Machine: uint8(s.machine), At: int64(s.at)}, wire.StagePassed, a.Mark(stage, &s.Passage))
+		}
+	}
+}
+
+// awaitedSuspicion returns the name of the first one for whose stage a step waits, or "".
+func (h *Harness) awaitedSuspicion() string {
+	for i := range h.script.Length {
+		for _, s := range passages.judge.suspicions {
+			for stage := range s.Stages {
+				if h.script.Steps[i].Trigger.Name == monitor.Key(compiled.StageName(s, stage)) {
+					return s.Name
+				}
+			}
+		}
+	}
+	return ""
 }

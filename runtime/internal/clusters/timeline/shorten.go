@@ -20,7 +20,7 @@ const (
 
 // Shorten bounds the timeline of a long run. It keeps the end, the time of the faults and
 // the beginning of the recovery. Where one of these is too long, it keeps what is closest to
-// a fault, or to a start or end of a machine.
+// a fault, to a start or end of a machine, or to a stage of a suspicion.
 func Shorten(records []wire.Record) []wire.Record {
 	if len(records) <= maxLines {
 		return records
@@ -56,7 +56,8 @@ func Shorten(records []wire.Record) []wire.Record {
 func distances(records []wire.Record) []int {
 	distance, d := make([]int, len(records)), 0
 	for i, r := range records {
-		if d++; r.Kind == wire.Injected || r.Kind == wire.Lifecycle || r.Kind == wire.Disk || r.Kind == wire.Remark {
+		isStage := r.Kind == wire.Annotation && r.Name == wire.StagePassed
+		if d++; r.Kind == wire.Injected || r.Kind == wire.Lifecycle || r.Kind == wire.Disk || r.Kind == wire.Remark || isStage {
 			d = 0
 		}
 		distance[i] = d
