@@ -79,6 +79,8 @@ func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[str
 	case d.Suspicion != nil:
 		given[c.name] = true
 		p.suspicionClause(d, c, seg)
+	case rule.verb == Seq && c.name == "never":
+		p.errorf(word.off, PlacesHint, "only a seq of places takes never")
 	case rule.refuses(c.name) != "":
 		p.errorf(word.off, "leave it out", "%s takes no %s: %s", rule.verb, c.name, rule.refuses(c.name))
 	case !c.isFor(rule.verb):

@@ -75,6 +75,17 @@ func (p *sidecarParser) join() (lines []span) {
 	return lines
 }
 
+// withBreaks returns a part of the joined text, with a line break wherever the file has one.
+func (p *sidecarParser) withBreaks(s span) (text string) {
+	for _, next := range p.joined.parts {
+		if s.lo < next.at && next.at < s.hi {
+			text += p.text(span{s.lo, next.at}) + "\n"
+			s.lo = next.at
+		}
+	}
+	return text + p.text(s)
+}
+
 // FirstLine returns the number of the line that a line of the file continues, or else its own number.
 func (s *Sidecar) FirstLine(line int) int {
 	if first, ok := s.firstLines[line]; ok {

@@ -95,6 +95,9 @@ func describeCoverage(b *strings.Builder, d *annot.Directive) {
 		fmt.Fprintf(b, " @%d:", d.Seq.Pos.Column)
 		describeEvents(b, d.Seq.Events)
 	}
+	if d.Suspicion != nil {
+		describeSuspicion(b, d.Suspicion)
+	}
 	if d.Bins != nil {
 		describeBins(b, d.Bins)
 	}
@@ -176,5 +179,27 @@ func describeEvents(b *strings.Builder, events []annot.Event) {
 		for _, n := range e.Not {
 			b.WriteString(" not " + describeExpr(n))
 		}
+	}
+}
+
+func describeSuspicion(b *strings.Builder, s *annot.Suspicion) {
+	for _, stage := range s.Stages {
+		fmt.Fprintf(b, " {%s}@%d", stage.Text, stage.Pos.Column)
+		if stage.Forbidden {
+			b.WriteString(" forbidden")
+		}
+		fmt.Fprintf(b, " %s.%s", stage.Package, stage.Name)
+		for i := range stage.Args {
+			b.WriteString(" " + describeExpr(&stage.Args[i]))
+		}
+		words := []string{"on", "if", string(stage.Extreme)}
+		for i, e := range []*annot.Expr{stage.Node, stage.If, stage.Score} {
+			if e != nil {
+				b.WriteString(" " + words[i] + " " + describeExpr(e))
+			}
+		}
+	}
+	if s.Never {
+		b.WriteString(" never")
 	}
 }

@@ -12,7 +12,7 @@
 //
 // # Details of the language
 //
-// In the repository, docs/reference/annotations.md and docs/reference/coverage-language.md describe the language.
+// In the repository, annotations.md, coverage-language.md and suspicions.md in docs/reference describe the language.
 // These are the rules that few annotations need.
 //
 // A fulfill can come before its eventually, because a machine may lag behind. So ijongo remembers the latest
@@ -77,7 +77,7 @@
 // that shadows panic is taken for the builtin, so a directive after its call is wrongly reported as
 // unreachable.
 //
-// Names of groups, points and bins are not looked up. [Groups] only finds the group of a directive
+// Names of groups, points, bins and stages are not looked up. [Groups] only finds the group of a directive
 // that names no group.
 //
 // A comment that was probably meant as a directive gets a warning. If the comment could also be

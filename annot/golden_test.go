@@ -147,6 +147,9 @@ func describeSidecar(name string, src []byte) string {
 			fmt.Fprintf(&b, "%v: quiet %s\n", q.Pos, q.Callee)
 		}
 	}
+	for _, line := range s.Suspicions {
+		fmt.Fprintf(&b, "%v: below %q: %s\n", line.Pos, line.Package, describe(line.Directive))
+	}
 	return b.String() + join(errs)
 }
 

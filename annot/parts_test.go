@@ -68,6 +68,17 @@ func parts(d *annot.Directive) (list []part) {
 			}
 		}
 	}
+	if d.Suspicion != nil {
+		for _, s := range d.Suspicion.Stages {
+			add(s.Pos, s.Text)
+			for i := range s.Args {
+				expr(&s.Args[i])
+			}
+			expr(s.Node)
+			expr(s.If)
+			expr(s.Score)
+		}
+	}
 	if d.Bins != nil {
 		add(d.Bins.Pos, d.Bins.Text)
 		for _, b := range d.Bins.List {
@@ -108,7 +119,7 @@ func checkParts(t *testing.T, src []byte, d *annot.Directive) {
 			t.Errorf("%s: %q is at %d:%d, and says %v", d.Text, p.text, line, col, p.pos)
 		}
 	}
-	if d.Verb == annot.Cross && len(d.Cross) < 2 || d.Verb == annot.Seq && len(d.Seq.Events) < 2 {
+	if d.Verb == annot.Cross && len(d.Cross) < 2 || d.Seq != nil && len(d.Seq.Events) < 2 || d.Suspicion != nil && len(d.Suspicion.Stages) == 0 {
 		t.Errorf("%s: too few parts", d.Text)
 	}
 	if d.Verb == annot.Trans {

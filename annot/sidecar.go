@@ -106,7 +106,7 @@ type Anchor struct {
 }
 
 // An AfterStmt places a directive after every statement of a function that reads
-// as Stmt when both are formatted.
+// as Stmt, apart from layout and comments.
 type AfterStmt struct {
 	Pos       token.Position
 	Stmt      ast.Stmt
@@ -402,6 +402,9 @@ func (p *sidecarParser) after(s, rest span) {
 		return
 	}
 	stmt, err := gocode.ParseStmt(p.text(pattern))
+	if err != nil { // a line may have ended with a comment, or with a statement of a block
+		stmt, err = gocode.ParseStmt(p.withBreaks(pattern))
+	}
 	if err != nil {
 		p.errorf(pattern.lo, "write one Go statement", "%q is not a statement", p.text(pattern))
 		return

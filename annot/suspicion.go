@@ -118,13 +118,13 @@ func (p *parser) stage(seg segment) (s Stage, ok bool) {
 		s.Node, seg = p.stageNode(seg.from(1))
 	}
 	if seg.begins(token.IF) {
-		var cond segment
-		cond, seg = cutScore(seg.from(1))
-		s.If = p.expr(cond)
+		s.If, seg = p.stageExpr(seg.from(1))
 	}
 	if seg.beginsScore() {
-		s.Extreme, s.Score = Verb(seg.toks[0].lit), p.expr(seg.from(1))
-	} else if len(seg.toks) > 0 && len(p.errs) == reported {
+		s.Extreme = Verb(seg.toks[0].lit)
+		s.Score, seg = p.stageExpr(seg.from(1))
+	}
+	if len(seg.toks) > 0 && len(p.errs) == reported {
 		p.errorf(seg.toks[0].off, stageForm+"; "+conditionsSeq, "unexpected %s in a stage", seg.toks[0].text())
 	}
 	return s, len(p.errs) == reported
@@ -154,27 +154,27 @@ func (p *parser) stageNode(seg segment) (node *Expr, rest segment) {
 	return p.expr(seg.to(1)), seg.from(1)
 }
 
-// cutScore splits COND [max X | min X]. The word follows an operand, which it cannot do as a name in COND.
-func cutScore(seg segment) (cond, score segment) {
-	for i := 1; i < len(seg.toks); i++ {
-		if seg.toks[i-1].endsOperand() && seg.from(i).beginsScore() {
-			return seg.to(i), seg.from(i)
+// stageExpr parses the expression that a segment begins with, up to the next word of the stage.
+func (p *parser) stageExpr(seg segment) (e *Expr, rest segment) {
+	end := seg.stageWord()
+	return p.expr(seg.to(end)), seg.from(end)
+}
+
+// stageWord returns the index of the first on, if, max or min that follows an operand, which a name in an expression
+// cannot do. Without one it returns the number of tokens.
+func (s segment) stageWord() int {
+	for i := 1; i < len(s.toks); i++ {
+		if rest := s.from(i); s.toks[i-1].endsOperand() && (rest.beginsWord("on") || rest.begins(token.IF) || rest.beginsScore()) {
+			return i
 		}
 	}
-	return seg, seg.from(len(seg.toks))
+	return len(s.toks)
 }
 
 func (s segment) beginsScore() bool { return s.beginsWord(string(Max)) || s.beginsWord(string(Min)) }
 
 // readsAsStage reports whether an event of a group's seq is written as only a stage can be.
-func (s segment) readsAsStage() bool {
-	for i := 1; i < len(s.toks); i++ {
-		if rest := s.from(i); s.toks[i-1].endsOperand() && (rest.beginsWord("on") || rest.begins(token.IF) || rest.beginsScore()) {
-			return true
-		}
-	}
-	return false
-}
+func (s segment) readsAsStage() bool { return s.stageWord() < len(s.toks) }
 
 // A SidecarSuspicion is a seq line of a sidecar.
 type SidecarSuspicion struct {

@@ -2,10 +2,15 @@ package rewrite
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"go/ast"
+	"go/constant"
 	goformat "go/format"
+	"go/scanner"
 	"go/token"
+	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
@@ -25,16 +30,12 @@ func (prog *program) planAfter(p *pkg, line *annot.AfterStmt, group string) anno
 	case f.cgo != nil:
 		return annot.Errors{{Pos: line.Pos, Msg: "statements of a file that uses cgo are not matched", Hint: "annotate entry or exit"}}
 	}
-	want, err := formatted(token.NewFileSet(), line.Stmt)
-	if err != nil {
-		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
-	}
 	if line.Directive.IsMember() {
 		return prog.join(p, line.Directive, group, nil)
 	}
-	matches := statements(prog.Fset, fn, want)
+	matches := matchesIn(fn, line.Stmt)
 	if len(matches) == 0 {
-		return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("%s has no statement %s", line.Func, want), Hint: "a statement is compared as gofmt writes it"}}
+		return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("%s has no statement %s", line.Func, firstLine(line.Stmt)), Hint: f.nearestStatement(fn, line)}}
 	}
 	var errs annot.Errors
 	for _, m := range matches {
@@ -73,21 +74,71 @@ func (prog *program) planMatch(f *file, m match, line *annot.AfterStmt) annot.Er
 	return errs
 }
 
-// statements finds the statements of a function that read as want.
-func statements(fset *token.FileSet, fn *ast.FuncDecl, want string) (found []match) {
+// matchesIn finds the statements of a function that read as a pattern.
+func matchesIn(fn *ast.FuncDecl, pattern ast.Stmt) []match {
+	want := tokensOf(pattern)
+	return slices.DeleteFunc(statements(fn), func(m match) bool { return !slices.Equal(tokensOf(m.stmt), want) })
+}
+
+// nearestStatement returns the hint for a line that matches nothing in a function.
+func (f *file) nearestStatement(fn *ast.FuncDecl, line *annot.AfterStmt) (hint string) {
+	if others := f.pkg.functionsWith(line); len(others) > 0 {
+		return "it is in " + strings.Join(others, " and ")
+	}
+	want, best := tokensOf(line.Stmt), 0.0
+	for _, m := range statements(fn) {
+		if score := likeness(want, tokensOf(m.stmt)); score > best {
+			best, hint = score, fmt.Sprintf("the nearest is `%s` at line %d", firstLine(m.stmt), f.tok.PositionFor(m.stmt.Pos(), false).Line)
+		}
+	}
+	return hint
+}
+
+// statements returns all statements in the lists of a function.
+func statements(fn *ast.FuncDecl) (found []match) {
 	ast.PreorderStack(fn, nil, func(n ast.Node, stack []ast.Node) bool {
 		_, block := n.(*ast.BlockStmt)
 		for i, s := range annot.Statements(n) {
 			if label, ok := s.(*ast.LabeledStmt); ok {
 				s = label.Stmt
 			}
-			if text, err := formatted(fset, s); err == nil && text == want {
-				found = append(found, match{s, !block && i == len(annot.Statements(n))-1, gocode.EnclosingFunc(stack)})
-			}
+			found = append(found, match{s, !block && i == len(annot.Statements(n))-1, gocode.EnclosingFunc(stack)})
 		}
 		return true
 	})
 	return found
+}
+
+// unwrapped returns a statement as gofmt writes it if it knows of no line breaks.
+func unwrapped(s ast.Stmt) string {
+	text, _ := formatted(token.NewFileSet(), s) // it fails only for a node that is no Go
+	return text
+}
+
+// firstLine returns a statement for a message, without the contents of its blocks.
+func firstLine(s ast.Stmt) string {
+	if first, _, isCut := strings.Cut(unwrapped(s), "\n"); isCut {
+		return first + " …"
+	}
+	return unwrapped(s)
+}
+
+// tokensOf returns the tokens of a statement, which do not depend on its layout and its comments.
+func tokensOf(s ast.Stmt) (tokens []string) {
+	src := []byte(unwrapped(s))
+	var sc scanner.Scanner
+	sc.Init(token.NewFileSet().AddFile("", -1, len(src)), src, nil, 0)
+	for {
+		switch _, tok, text := sc.Scan(); {
+		case tok == token.EOF:
+			return tokens
+		case tok == token.SEMICOLON && text != ";": // the end of a line
+		case tok == token.STRING: // a pattern cannot have backquotes
+			tokens = append(tokens, constant.MakeFromLiteral(text, tok, 0).ExactString())
+		default:
+			tokens = append(tokens, cmp.Or(text, tok.String()))
+		}
+	}
 }
 
 func formatted(fset *token.FileSet, s ast.Stmt) (string, error) {

@@ -41,7 +41,7 @@ func analyze(pass *analysis.Pass) (any, error) {
 	for _, f := range p.files {
 		errs = append(errs, prog.planFile(f)...)
 	}
-	errs = append(errs, prog.groups.Resolve(prog.Program)...)
+	errs = append(errs, prog.groups.Resolve(prog.Program, prog.annotations.placeNames())...)
 	errs = append(errs, prog.annotations.checkActions()...)
 	errs = append(errs, prog.planSuspicions()...)
 	errs = append(errs, prog.planWrites()...)

@@ -13,6 +13,7 @@
 //	mutant       where a fault can be put in, to test a harness
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
+//	suspicion    the stages of a seq of places, as the runtime matches them
 //	antithesis   what the calls of the Antithesis SDK become
 //	dictionary   the words that an input may have to contain
 //	determine    what replaces random numbers, map order and the clock

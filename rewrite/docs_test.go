@@ -49,6 +49,9 @@ func TestPageOfAnnotations(t *testing.T) {
 // That there is one of everything is tested in package annot.
 func TestPageOfCoverage(t *testing.T) { instrumentPage(t, "../docs/reference/coverage-language.md") }
 
+// TestPageOfSuspicions instruments the examples of docs/reference/suspicions.md.
+func TestPageOfSuspicions(t *testing.T) { instrumentPage(t, "../docs/reference/suspicions.md") }
+
 // TestGuideToAnnotations instruments the examples of docs/guides/annotate.md.
 func TestGuideToAnnotations(t *testing.T) { instrumentPage(t, "../docs/guides/annotate.md") }
 

@@ -169,7 +169,7 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 		if p == nil || !slices.Contains(unit, a.Directive) || prog.errorOf(a.Pos) == nil {
 			continue
 		}
-		functions := prog.functionsWith(p, a)
+		functions := p.functionsWith(a)
 		if len(functions) != 1 || functions[0] == a.Func {
 			continue
 		}
@@ -185,14 +185,10 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 }
 
 // functionsWith returns the functions of a package that have the statement of a line.
-func (prog *program) functionsWith(p *pkg, line *annot.AfterStmt) (names []string) {
-	want, err := formatted(token.NewFileSet(), line.Stmt)
-	if err != nil {
-		return nil // the plan has already reported this error
-	}
+func (p *pkg) functionsWith(line *annot.AfterStmt) (names []string) {
 	for _, f := range p.files {
 		for _, fn := range gocode.Funcs(f.ast) {
-			if len(statements(prog.Fset, fn, want)) > 0 {
+			if len(matchesIn(fn, line.Stmt)) > 0 {
 				names = append(names, annot.FuncName(fn))
 			}
 		}

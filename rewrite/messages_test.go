@@ -46,7 +46,7 @@ var unreached = map[string]bool{
 // scripts, and for those of annot in its own test data.
 func TestEveryMessage(t *testing.T) {
 	scripts := textOf(t, "../testdata/script/*.txtar")
-	show(t, messages(t, ".", "covergroup", "dictionary", "internal/expr", "module"), scripts)
+	show(t, messages(t, ".", "covergroup", "dictionary", "internal/expr", "internal/suspicion", "module"), scripts)
 	show(t, messages(t, "../annot"), scripts+textOf(t, "../annot/testdata/*"))
 }
 

@@ -120,7 +120,7 @@ func (prog *program) plan(ctx context.Context) error {
 		return err
 	}
 	errs = append(errs, added...)
-	errs = append(errs, prog.groups.Resolve(prog.Program)...)
+	errs = append(errs, prog.groups.Resolve(prog.Program, prog.annotations.placeNames())...)
 	errs = append(errs, prog.annotations.checkActions()...)
 	errs = append(errs, prog.checkImplications()...)
 	errs = append(errs, prog.planSuspicions()...)

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
+	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -63,6 +64,10 @@ func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, a
 	isEvent := event >= 0 && (stage.Package == "" || stage.Package == suspicion.WorldPackage)
 	switch {
 	case isEvent && (len(found) == 0 || !annot.Verb(found[0].Verb).IsPlace()):
+		if !stage.Forbidden && prog.lacksWorld() { // a suspicion in a library may be meant for another harness
+			return nil, annot.Errors{{Pos: stage.Pos, Warning: true, Check: s.IsCheck() && s.ofHarness(), Hint: "write a cover where the harness does that",
+				Msg: fmt.Sprintf("only nodes and clusters have the event %s, so the seq %s is left out", stage.Name, s.Name)}}
+		}
 		return &suspicion.World[event], nil
 	case len(found) == 0 && prog.Alone:
 		return nil, nil
@@ -77,6 +82,11 @@ func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, a
 	}
 	a := found[0]
 	return &suspicion.Place{ID: ijon.ID(slices.Index(prog.annotations.list, a)), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
+}
+
+// lacksWorld reports whether this is the build of a harness that has no events of the world.
+func (prog *program) lacksWorld() bool {
+	return !prog.links(module.Runtime+"/nodes") && !prog.links(module.Runtime+"/cluster")
 }
 
 // candidates returns the annotations that a stage may mean. As in Go, a name of the file's own package hides others.
@@ -124,8 +134,9 @@ func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
 			Msg: fmt.Sprintf("the annotation %s has no effect, so the seq %s is left out", stage.Name, s.Name)}
 	case len(elsewhere) > 0:
 		// A suspicion in a library may be meant for the tests of another package.
-		return &annot.Error{Pos: stage.Pos, Warning: !s.ofHarness(), Hint: "import that package, or move the seq to the tests that do",
-			Msg: fmt.Sprintf("%s is in %s, which this build lacks, so the seq %s is left out", stage.Name, elsewhere[0], s.Name)}
+		return &annot.Error{Pos: stage.Pos, Warning: !s.ofHarness(), Check: s.IsCheck(),
+			Hint: "import that package, or move the seq to the tests that do",
+			Msg:  fmt.Sprintf("%s is in %s, which this build lacks, so the seq %s is left out", stage.Name, elsewhere[0], s.Name)}
 	}
 	return &annot.Error{Pos: stage.Pos, Msg: fmt.Sprintf("no annotation is named %s", stage.Name),
 		Hint: spell.Hint(stage.Name, names) + "write cover " + stage.Name + " where it happens; the events are " + strings.Join(worldEvents(), ", ")}

@@ -70,6 +70,7 @@ func (b *builder) build() error {
 			return fmt.Errorf("seq %s: %v", b.spec.Seqs[i].Name, err)
 		}
 	}
+	b.endItem()
 	b.group.live.make(b.words)
 	b.group.tally.make(b.group.points)
 	return nil
@@ -92,6 +93,7 @@ func (b *builder) begin(kind string, s *ItemSpec) error {
 	default:
 		b.seen[id] = true
 	}
+	b.endItem()
 	item := Item{
 		Kind: kind, Package: b.spec.Package, Group: b.spec.Name,
 		Name: s.Name, Key: cmp.Or(s.Key, b.key+"."+kind+"."+s.Name), Expr: s.Expr, Pos: cmp.Or(s.Pos, b.spec.Pos),
@@ -99,6 +101,16 @@ func (b *builder) begin(kind string, s *ItemSpec) error {
 	}
 	b.items = append(b.items, item)
 	return nil
+}
+
+// endItem completes the latest item. The first one also counts what has kept the group from being sampled.
+func (b *builder) endItem() {
+	if len(b.items) != 1 {
+		return
+	}
+	b.group.missed = uint32(b.next)
+	b.item().Bins = append(b.item().Bins, missedBins("", b.spec.Guard)...)
+	b.next += len(b.spec.Guard)
 }
 
 // item is the one that was begun last.

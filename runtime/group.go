@@ -15,6 +15,7 @@ type Group struct {
 	number  int // in the order of declaration
 	points  []point
 	crosses []cross
+	missed  uint32 // the bin of the first part of the spec's Guard
 
 	instanced []int // indices in Items of what depends on instances
 	forbids   bool  // one of those has a bin that must never be hit
@@ -74,6 +75,17 @@ func SampleGroup(i int, by, events uint64, bins ...int) {
 func SampleObject(i int, pointer any, events uint64, bins ...int) {
 	if counting {
 		program.injected[i].sample(address(pointer), pointer, events, bins)
+	}
+}
+
+// MissGroup reports that the clause if of the i-th injected group is false. Part is the index in [GroupSpec.Guard] of
+// its first false part.
+func MissGroup(i, part int) {
+	if !counting {
+		return
+	}
+	if bin := program.injected[i].missed + uint32(part); !hitAgain(bin) {
+		hitBinIn(bin, peekEvent)
 	}
 }
 

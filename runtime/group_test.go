@@ -68,6 +68,25 @@ func TestPointsCountTheirBins(t *testing.T) {
 	})
 }
 
+func TestFirstItemCountsFalsePartsOfTheGuard(t *testing.T) {
+	s := nodeSpec("guarded")
+	s.Guard = []string{"n.up", "n.term > 1"}
+	g := DeclareGroup(s)
+	defer func(before []*Group) { program.injected = before }(program.injected)
+	program.injected = []*Group{g}
+	equal(t, hitsOf(t, func() {
+		MissGroup(0, 1)
+		MissGroup(0, 1)
+		MissGroup(0, 0)
+		g.Sample(1, 0, 0, 0)
+	}), map[string]uint64{"point role: not n.up": 1, "point role: not n.term > 1": 2, "point role: follower": 1, "point lag: 0": 1})
+	role := itemOf(t, "guarded", "point")
+	want := []Reason{{"n.up", len(role.Bins) - 2}, {"n.term > 1", len(role.Bins) - 1}}
+	if got := role.Stages()[0].Missed; !reflect.DeepEqual(got, want) {
+		t.Errorf("missed %v, want %v", got, want)
+	}
+}
+
 func TestEachRunStartsWithoutHits(t *testing.T) {
 	g := DeclareGroup(nodeSpec("each run"))
 	observed(t, func() { g.Sample(1, 0, 0, 0) })

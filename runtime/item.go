@@ -29,6 +29,8 @@ import (
 //	trans             its transitions
 //	seq               1/n EV … n/n EV, vacuous (info)
 //
+// The parts of a clause if follow as "not PART" (info); see [Item.Stages]. Those of a group are in its first item.
+//
 // A property of which no bin was hit was never evaluated: it is vacuous. So is
 // a sequence of which only vacuous was hit.
 type Item struct {

@@ -51,7 +51,7 @@ func (r *registry) addProperty(id ID, a Annotation) {
 		return
 	}
 	propertyBin[id] = uint32(len(r.owner))
-	if len(a.Guard) > 0 {
+	if len(a.Guard) > 0 && a.Verb != VerbAlways { // a check with a hit in any bin counts as evaluated
 		missedBin[id] = uint32(len(r.owner) + len(bins))
 		bins = append(bins, missedBins("", a.Guard)...)
 	}

@@ -13,6 +13,9 @@ type GroupSpec struct {
 	By      string // expression of the instance key; "" when all samples are of one instance
 	Clauses        // of every item that does not say otherwise; Doc is the group's own
 
+	// Guard has the parts of the clause if that && joins. Each is a bin of the first item; see [MissGroup].
+	Guard []string `json:",omitempty"`
+
 	Points  []PointSpec
 	Events  []string // bit j of a sample's events is the condition Events[j]; at most 64
 	Crosses []CrossSpec

@@ -19,6 +19,8 @@ type resolver struct {
 	by    *member // of a type's own group: the one that says what its instances are
 	errs  annot.Errors
 	total *int // bins of the program so far
+
+	stages []string // see Set.Resolve
 }
 
 func errorAt(pos token.Position, hint, format string, args ...any) *annot.Error {

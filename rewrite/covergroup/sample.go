@@ -19,7 +19,8 @@ func (r *resolver) evaluate(at *Place) bool {
 	if d := r.g.d; d != nil {
 		b := r.builder(at, d)
 		if d.If != nil {
-			at.guard.If = b.Condition(d.If)
+			at.guard.If, at.guard.Parts = b.Clause(d.If, true)
+			r.g.Spec.Guard = at.guard.Parts.Texts()
 		}
 		at.guard.IfFollows = b.Followed()
 		r.keyBy(b, at, d.By)

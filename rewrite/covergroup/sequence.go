@@ -3,6 +3,7 @@ package covergroup
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -42,6 +43,9 @@ func (r *resolver) event(ev event, at *Place) string {
 	b.Names = r.pointNames()
 	defer r.take(b, at)
 	text := r.varying(b, ev.member, ev.cond, at, "leave it out", r.g.points...)
+	if name, _, _ := strings.Cut(ev.cond.Text, "("); len(b.Errors) > 0 && slices.Contains(r.stages, name) {
+		b.Errors[0].Hint = "the seq of a group has conditions; " + annot.PlacesHint
+	}
 	if followed := at.guard.Untested(b); b.Wild() || len(followed) > 0 {
 		text = b.Protected("bool", "0 != 0", b.IfNil(followed, "0 != 0")+"return "+text)
 	}

@@ -81,13 +81,14 @@ func (s *Set) LeaveOut(p *expr.Package, d *annot.Directive) {
 
 // Resolve checks all groups and puts the samples into their places. It goes by
 // their keys, so that what stands elsewhere does not change their numbers.
-func (s *Set) Resolve(prog *expr.Program) (errs annot.Errors) {
+// Stages are the names that a suspicion could have as its stages.
+func (s *Set) Resolve(prog *expr.Program, stages []string) (errs annot.Errors) {
 	for _, key := range slices.Sorted(maps.Keys(s.groups)) {
 		g := s.groups[key]
 		slices.SortStableFunc(g.members, func(a, b *member) int {
 			return cmp.Or(cmp.Compare(a.Pos.Filename, b.Pos.Filename), cmp.Compare(a.Pos.Offset, b.Pos.Offset))
 		})
-		faults := s.resolve(prog, g)
+		faults := s.resolve(prog, g, stages)
 		errs = append(errs, faults...)
 		if !faults.Fatal(false) && len(g.places) > 0 {
 			s.Sampled = append(s.Sampled, g)
@@ -99,7 +100,7 @@ func (s *Set) Resolve(prog *expr.Program) (errs annot.Errors) {
 	return errs
 }
 
-func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
+func (s *Set) resolve(prog *expr.Program, g *Group, stages []string) annot.Errors {
 	switch {
 	case g.d == nil && g.typ == "" && s.leftOut[key(g.pkg, g.name)], g.d != nil && len(g.places) == 0:
 		return g.unsampled()
@@ -117,7 +118,7 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 			g.ordinal++
 		}
 	}
-	r := &resolver{prog: prog, g: g, total: &s.bins}
+	r := &resolver{prog: prog, g: g, total: &s.bins, stages: stages}
 	r.resolve()
 	if !r.errs.Fatal(false) {
 		r.emit()

@@ -41,15 +41,13 @@ func firstCheckBeside(dir string) (*annot.Directive, error) {
 		return nil, err
 	}
 	for _, name := range names {
-		annotated, err := buildid.SidecarPackages(name)
+		sidecar, err := buildid.ReadSidecar(name)
 		if err != nil {
 			return nil, err
 		}
-		for _, p := range annotated {
-			directives := p.Directives()
-			if i := slices.IndexFunc(directives, (*annot.Directive).IsCheck); i >= 0 {
-				return directives[i], nil
-			}
+		directives := sidecar.Directives()
+		if i := slices.IndexFunc(directives, (*annot.Directive).IsCheck); i >= 0 {
+			return directives[i], nil
 		}
 	}
 	return nil, nil

@@ -108,7 +108,7 @@ func (t *Target) UseAnnotations(ctx context.Context, sidecars []string) error {
 
 // foreignPackage returns the first package that a sidecar names and that is not in the build of t, or "".
 func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, error) {
-	annotated, err := buildid.SidecarPackages(sidecar)
+	annotated, err := buildid.ReadSidecar(sidecar)
 	if err != nil {
 		return "", err
 	}
@@ -120,7 +120,7 @@ func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, er
 	for _, p := range listing.Built() {
 		built[p.Path()] = true
 	}
-	for _, p := range annotated {
+	for _, p := range annotated.Packages {
 		if !built[p.Path] {
 			return p.Path, nil
 		}

@@ -65,11 +65,11 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 func AddConstants(p *fingerprint.Program, sidecars []string) error {
 	var lines []string
 	for _, name := range sidecars {
-		annotated, err := SidecarPackages(name)
+		sidecar, err := ReadSidecar(name)
 		if err != nil {
 			return err
 		}
-		for _, sp := range annotated {
+		for _, sp := range sidecar.Packages {
 			for _, c := range sp.Consts {
 				lines = append(lines, sp.Path+" "+c.Subject()+" = "+c.Value.Text)
 			}

@@ -51,19 +51,19 @@ func Sidecars(dir string) ([]string, error) {
 	return names, err
 }
 
-// SidecarPackages returns the packages that a sidecar annotates. It leaves errors of syntax to the rewriter.
-func SidecarPackages(path string) ([]*annot.SidecarPackage, error) {
+// ReadSidecar parses a sidecar, which is empty if it cannot be read. It leaves errors of syntax to the rewriter.
+func ReadSidecar(path string) (*annot.Sidecar, error) {
 	src, err := textfile.Read(path, textfile.MaxSize)
 	parsed, _ := annot.ParseSidecar(path, src)
-	return parsed.Packages, err
+	return parsed, err
 }
 
 // OfSidecar returns the paths of a sidecar and of the files that it adds to packages. It leaves
 // errors in the sidecar to the rewriter.
 func OfSidecar(path string) []string {
 	paths := []string{path}
-	annotated, _ := SidecarPackages(path)
-	for _, p := range annotated {
+	sidecar, _ := ReadSidecar(path)
+	for _, p := range sidecar.Packages {
 		for _, a := range p.Adds {
 			paths = append(paths, a.Path())
 		}
