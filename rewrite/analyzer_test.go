@@ -42,6 +42,9 @@ func (t *T) set() *int {
 
 /* want "cannot stand at package scope" */ //ijon:max n
 
+//ijon:seq elsewhere: inAnotherPackage(x) ~> n(x) if inside(Distant)
+/* want "too many arguments: n has 1 value" */ //ijon:seq here: n(_, 2)
+
 var last int
 
 func next() int { last++; return last }
