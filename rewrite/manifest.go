@@ -52,6 +52,14 @@ type Annotation struct {
 	Code []string `json:",omitempty"`
 }
 
+// Lines returns the positions of the annotation in Go files, as far as they are known.
+func (a *Annotation) Lines() []string {
+	if len(a.Code) > 0 {
+		return a.Code
+	}
+	return a.Pos
+}
+
 // Skipped is a file that was copied as it is, or with Pos a part of one.
 type Skipped struct {
 	File   string

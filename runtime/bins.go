@@ -22,7 +22,17 @@ type binMap struct {
 	item [maxBins]atomic.Uint64
 }
 
-func (b *binMap) note(bin, event uint32) { b.item[b.n.Add(1)-1].Store(uint64(bin) | uint64(event)<<32) }
+func (b *binMap) note(bin, event uint32) {
+	b.item[b.n.Add(1)-1].Store(uint64(bin) | uint64(event)<<32)
+	if onBin != nil {
+		onBin(bin)
+	}
+}
+
+// OnBin registers a function that is called at the first hit of each bin in a run.
+func (Run) OnBin(f func(bin uint32)) { onBin = f }
+
+var onBin func(bin uint32)
 
 // clear leaves the coverage of a process that writes it: that is of all runs.
 func (b *binMap) clear() {

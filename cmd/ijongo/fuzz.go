@@ -108,9 +108,10 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 		Search: report.Search{
 			Target: t, Sources: t.Sources(ctx), Aim: opened.Aim, Causes: manifest.Causes, Again: again,
 			AsFound: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
+			KeepGoing: c.KeepGoing,
 		},
 		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
-		terse: !t.Package.Simulated && !f.json && !f.markdown, keepGoing: c.KeepGoing,
+		terse:   !t.Package.Simulated && !f.json && !f.markdown,
 		printed: map[string]*folder.Failure{}, pace: progressLine{w: stderr},
 	}
 	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
@@ -175,7 +176,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.StringVar(&f.Spec.Dir, "dir", "", "use `DIR` as the campaign directory, and write nothing to the package's directory (default .ijongo/FuzzXxx in the package's directory)")
 	fs.StringVar(&f.Spec.Campaign, "name", "", "call this search `NAME`; searches with different names can share a campaign directory, even from different hosts")
 	fs.Var((*list)(&f.Variables), "env", "write the value of the environment variable `NAME` into scenarios and reports, which otherwise have only its name; may be repeated")
-	fs.StringVar(&c.Goal, "goal", "", "concentrate on the annotations that have goal `TAG`")
+	fs.StringVar(&c.Goal, "goal", "", "concentrate on the suspicion or the annotations with the goal `TAG`, and say whether they break, hold or are not reached")
 	fs.StringVar(&f.Near, "near", "", "try only edits of the cluster's scenario in `FILE`: each single edit, and then pairs; the package may be left out")
 	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")
 	aimFlag(fs, (*list)(&info.Aims))

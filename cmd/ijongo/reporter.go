@@ -24,7 +24,6 @@ type reporter struct {
 	comment        bool                       // print Markdown at the end
 	why            bool                       // print at the end which annotations helped
 	terse          bool                       // the target is no cluster: print a failure once, and then no account
-	keepGoing      bool                       // the search goes on after a failure
 	shrinking      bool                       // the log has said that the search only shrinks a failure from now on
 	printed        map[string]*folder.Failure // the failures that were printed at once, by name
 	last, shown    progress.Progress
@@ -60,7 +59,7 @@ func (o *reporter) progress(p progress.Progress) {
 	case o.shrinking && !isTerminal(o.stderr): // in a log these lines would stay above the failure
 	case show(p.Elapsed, p.String()):
 		o.shown = p
-		if !o.keepGoing {
+		if !o.KeepGoing {
 			o.ProgressLines++
 		}
 	}
@@ -93,7 +92,7 @@ func (o *reporter) suspected(f *folder.Failure) {
 func (o *reporter) failed(f *folder.Failure) {
 	if o.terse {
 		o.Shrinking(f)
-		o.shrinking = !o.keepGoing
+		o.shrinking = !o.KeepGoing
 		return
 	}
 	if preview := o.Failed(f); o.json {
@@ -189,6 +188,7 @@ func (o *reporter) end(r *campaign.Result) error {
 	if o.err != nil {
 		return o.err
 	}
+	fmt.Fprint(o.stderr, o.Answers(r))
 	if len(r.Found) == 0 {
 		o.Conclude(r)
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
@@ -85,7 +86,7 @@ func (f *fuzzFlags) openShard(ctx context.Context, stdout, stderr io.Writer) err
 		return err
 	}
 	f.Config.Shard, f.Config.Shards = s.ID.Index, s.ID.Count
-	if name := fmt.Sprint("shard-", s.ID.Index); s.URL != "" { // shards may share a file system
+	if name := fmt.Sprint(folder.ShardPrefix, s.ID.Index); s.URL != "" { // shards may share a file system
 		f.Spec.Suffix = "+" + name
 	} else if s.ID.Count > 0 {
 		f.Config.Seed, f.Spec.Campaign = s.ID.Seed(f.Config.Seed, 0), cmp.Or(f.Spec.Campaign, name)

@@ -57,8 +57,8 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		if err != nil {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
+		sum = sum.And(folder.VerdictOf(all))
 		for _, s := range all {
-			sum = sum.And(s.Verdict())
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)

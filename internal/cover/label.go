@@ -33,6 +33,8 @@ func (i *Item) HoleLabel(b *Bin) string {
 	switch {
 	case !i.Property() || b.Hits > 0:
 		return i.Label(b)
+	case i.Vacuous() && i.Obstacle() != "":
+		return "never with its condition true"
 	case b.Name == "hit":
 		return "not hit"
 	case i.Kind == string(ijon.VerbAlways):

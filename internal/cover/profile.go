@@ -137,16 +137,14 @@ func (i *Item) Violated() *Bin {
 }
 
 // Vacuous reports whether the item was never evaluated, so that it says nothing
-// about the program even if it was not violated. That is an item without a hit in
-// any bin, or a sequence whose only hits are in the info bin for samples at which
-// it was not in progress. Crosses and transitions are never vacuous: their points
-// are.
+// about the program even if it was not violated. Crosses and transitions are never
+// vacuous: their points are.
 func (i *Item) Vacuous() bool {
 	if i.Kind == "cross" || i.Kind == "trans" {
 		return false
 	}
 	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Hits > 0 && (i.Kind != "seq" || b.Kind != ijon.Info) {
+		if i.Bins[k].Hits > 0 && i.evaluates(k) {
 			return false
 		}
 	}

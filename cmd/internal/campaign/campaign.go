@@ -71,8 +71,8 @@ type Config struct {
 	// and the next search would take what this one has found for one of them.
 	NoScenarios bool
 
-	// SharesChecks leaves [Result.Evaluations] out of the verdict. The caller searches several fuzz functions, and
-	// judges them together.
+	// SharesChecks leaves [Result.Evaluations] and the answers out of the verdict. The caller searches several fuzz
+	// functions, and judges them together.
 	SharesChecks bool
 
 	NoSeeds     bool // leave out the inputs of f.Add and testdata
@@ -104,6 +104,9 @@ type Config struct {
 
 	// Source returns the text of a file that the position of an edge names. It may be nil.
 	Source func(file string) ([]byte, error)
+
+	// Lines has, for each annotation, its positions in the code. Those of a sidecar's are not its own. It may be nil.
+	Lines [][]string
 
 	// Dependencies are the counted packages whose functions a harness need not run.
 	Dependencies []string

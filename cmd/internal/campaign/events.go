@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -56,6 +57,7 @@ type (
 	inputObserved struct {
 		first    *wire.Covered // nil unless the input is the first to hit a bin
 		readings []wire.Reading
+		outcome  wire.Outcome
 	}
 
 	// observerEnded is the last event of the observer.
@@ -77,6 +79,7 @@ func (s *search) receive(e event) {
 		s.receiveProcessEnd(e)
 	case processDied:
 		s.Received(wire.Message{Failure: &e.Outcome, Spent: &e.spent})
+		s.countForGoals(e.Outcome)
 		s.addSuspect(e.Suspect, compareByKey)
 	case processRenewed:
 		s.receiveRenewal(e)
@@ -86,6 +89,7 @@ func (s *search) receive(e event) {
 		s.receiveWorkerEnd(e)
 
 	case inputObserved:
+		s.countForGoals(e.outcome)
 		s.fail(s.cover.Observed(e.first, e.readings, time.Since(s.tally.begin)))
 	case observerEnded:
 		s.watching = false
@@ -129,6 +133,8 @@ func (s *search) receiveMessage(m messageReceived) {
 		s.receiveGain(m.worker, m.Gain)
 	case m.Crosses != nil:
 		s.cover.ReceiveCrosses(*m.Crosses)
+	case m.Funnels != nil:
+		counts.Add(&s.goals.counts, m.Funnels)
 	case m.Reach != nil:
 		s.Reached(m.Reach)
 	case m.Aside != nil:

@@ -28,7 +28,7 @@ const (
 
 // observe starts an observer.
 func (s *search) observe(ctx context.Context) {
-	if s.cover.Counters.Size == nil {
+	if s.cover.Counters.Size == nil && len(s.goals.questions) == 0 {
 		return // there is nothing to cover
 	}
 	o := &observer{search: s, runner: process.NewRunner(s.Target, 2*s.Timeout), seen: make(seenFiles)}
@@ -94,13 +94,14 @@ func (o *observer) play(ctx context.Context, f corpus.File) error {
 	if err != nil {
 		return nil
 	}
-	_, err = o.runner.Run(ctx, input, false)
+	outcome, err := o.runner.Do(ctx, wire.Request{Input: input, Touch: len(o.goals.questions) > 0})
 	if errors.Is(err, process.ErrIdle) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+	o.news.outcome = outcome
 	o.events <- o.news
 	o.news = inputObserved{}
 	return nil

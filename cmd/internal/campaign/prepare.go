@@ -16,10 +16,11 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// checkGoal returns an error if nothing in the target has the goal.
+// checkGoal returns an error if nothing in the target has the goal. It replaces the name of a suspicion by its goal.
 func (c *Config) checkGoal(d *wire.Description) error {
 	known := make(map[string]bool)
 	for _, a := range d.Annotations {
@@ -32,10 +33,22 @@ func (c *Config) checkGoal(d *wire.Description) error {
 		return nil
 	}
 	delete(known, "")
+	goals := slices.Sorted(maps.Keys(known))
+	names := slices.Clone(goals)
+	for _, i := range d.Items {
+		if i.IsSuspicion() && i.Name == c.Goal {
+			c.Logf("the suspicion %s has the goal %s, so the search is for that", i.Name, i.Goal)
+			c.Goal = i.Goal
+			return nil
+		}
+		if i.IsSuspicion() {
+			names = append(names, i.Name)
+		}
+	}
 	if len(known) == 0 {
 		return fmt.Errorf("goal %s: no annotation has a goal (give some the clause goal %s)", c.Goal, c.Goal)
 	}
-	return fmt.Errorf("goal %s: no annotation has it (there are %s)", c.Goal, strings.Join(slices.Sorted(maps.Keys(known)), ", "))
+	return fmt.Errorf("goal %s: no annotation has it (%sthere are %s)", c.Goal, spell.Hint(c.Goal, names), strings.Join(goals, ", "))
 }
 
 // fit reduces the workers, and the processes that examine failures, to what the host allows.

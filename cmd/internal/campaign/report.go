@@ -41,8 +41,9 @@ func (s *search) report() progress.Progress {
 	}
 	s.cover.Show(&p) // this also updates the hits, which the evaluations need
 	if s.last {
-		s.evaluations = s.cover.Evaluations()
+		s.evaluations = s.cover.Evaluations(s.goals.questions)
 	}
+	p.Answers = s.answers(p.Account)
 	progress.AddVerdict(&p, s.facts())
 	if s.last {
 		p.Unmatched = s.unmatchedPatterns(&p)
@@ -111,6 +112,7 @@ func (s *search) facts() progress.Facts {
 		Unchecked:     s.desc.Unchecked,
 		Ended:         s.ended,
 		Near:          s.Near != nil,
+		SharesGoals:   s.SharesChecks,
 		HasAssertions: s.hasAssertions(),
 		Unrepeated:    s.unrepeated,
 		Unreadable:    len(s.unread),
@@ -128,7 +130,9 @@ func (s *search) facts() progress.Facts {
 // hasAssertions reports whether an annotation or a call of Violated can fail a run.
 func (s *search) hasAssertions() bool {
 	callsViolated := s.Target.Checks != nil && len(s.Target.Checks.Checks) > 0
-	return callsViolated || slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return slices.Contains(tested.Assertions, a.Verb) })
+	isNever := func(i ijon.Item) bool { return i.IsSuspicion() && tested.Forbids(i.Bins) }
+	return callsViolated || slices.ContainsFunc(s.desc.Items, isNever) ||
+		slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return slices.Contains(tested.Assertions, a.Verb) })
 }
 
 // unmatchedPatterns returns the patterns that have neither matched a failure nor turned a check off.
@@ -142,6 +146,9 @@ func (s *search) unmatchedPatterns(p *progress.Progress) []string {
 	if s.AFL != nil { // its runs go past known annotations, and do not report that
 		for _, item := range s.desc.Items {
 			u.RemoveCheck(item.Kind + " " + item.Name)
+			if item.IsSuspicion() {
+				u.RemoveCheck("never " + item.Name)
+			}
 		}
 	}
 	return u.Texts()

@@ -39,6 +39,7 @@ type search struct {
 	results  chan event // from the triage and the refiner, so that they do not wait behind the workers
 	tally    *tally
 	cover    *coverage.Coverage
+	goals    goals
 	halt     context.CancelFunc // ends the workers
 
 	halted context.Context // ends with halt or an interrupt, but not when the time is over
@@ -76,7 +77,7 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage.Coverage
 		return nil, err
 	}
 	s := &search{
-		Config: c, desc: d, log: log, triage: t, cover: v,
+		Config: c, desc: d, log: log, triage: t, cover: v, goals: newGoals(&c, d),
 		jobs:   jobs{repeats: map[string]int{}, symptoms: map[string]bool{}},
 		events: make(chan event, 64), results: make(chan event), idle: make(chan struct{}),
 		seen: make(map[string]bool), unconfirmed: make(map[string]*folder.Failure),
@@ -121,11 +122,13 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	if s.err == nil {
 		s.fail(s.reportCommitted(confirming))
 		s.fail(s.findNeeds(meter.WithTask(ctx, wire.TaskExamine)))
+		s.fail(s.traceFailures(confirming))
 	}
 	s.ended = s.err == nil
 	s.last = true
 	s.fail(s.pending.close())
 	s.fail(s.keepDearest())
+	s.fail(s.keepNearest())
 	p := s.report()
 	why := s.writeWhy()
 	s.fail(s.cover.ShortenDifferences(ctx, process.NewRunner(s.Target, s.Timeout)))

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
@@ -110,6 +111,7 @@ func (m *Campaign) progress(p progress.Progress) { m.shard.Progress(countsOf(p))
 
 func countsOf(p progress.Progress) shard.Counts {
 	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided(), Gaps: p.Gaps, Unaccounted: p.Unaccounted, Untested: p.Untested}
+	counts.Goals = answer.Goals(p.Answers)
 	if p.Steering != nil {
 		counts.Adopted = p.Steering.Adopted
 	}

@@ -33,6 +33,7 @@ type Search struct {
 	Again func(dirs []string, first string) string
 
 	AsFound     bool // failures are printed when they are found, not at the end
+	KeepGoing   bool // the search goes on after a failure
 	Unshrunk    bool // shrinking is off
 	Unpublished bool // scenarios stay out of testdata
 	InTurn      bool // a summary of several campaigns follows
@@ -170,6 +171,7 @@ func (o *Search) Comment(r *campaign.Result) (string, error) {
 		for _, f := range r.Found {
 			err = cmp.Or(err, o.postedFailure(d, f))
 		}
+		addAnswers(d, &r.Progress, o.Target.Dir, len(r.Found) > 0 && !o.KeepGoing)
 		if len(differences) > 0 {
 			d.Line("At these places:")
 		}

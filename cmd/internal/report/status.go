@@ -40,6 +40,10 @@ func Status(s *folder.Status) string {
 		for _, text := range s.Unread {
 			d.Row("  cannot read\t%s", text)
 		}
+		if s.Progress != nil && len(s.Progress.Answers) > 0 {
+			addAnswers(d, s.Progress, s.Dir, false)
+			d.Gap()
+		}
 	})
 }
 

@@ -129,6 +129,10 @@ func (s *Store) facts(d *doc.Document) {
 	if len(s.Crosses) > 0 {
 		d.Fact("crosses", "%s", doc.Name(crossesText(s.Crosses, s.URL)))
 	}
+	for _, g := range s.Goals {
+		d.Fact("goal", "%s: %s%s", doc.Name(g.Name), g.Answer(),
+			doc.If(g.Reached > 0, "; %s reached it, and %d of them passed", plural.Of(g.Reached, "run"), g.Passed))
+	}
 	d.Fact("failures", "%d%s", len(s.Failures), doc.If(s.Dropped > 0, ", and %d for which shards had no room (see their logs)", s.Dropped))
 }
 
@@ -176,6 +180,11 @@ func (s *Store) incomplete(d *doc.Document, label string) {
 		say("no run has got through its checks (the shards' logs say why)")
 	} else if a.MostlyUnfinished() {
 		say("most runs that did some work have not got through their checks (the shards' logs say why)")
+	}
+	for _, g := range s.Goals.Open() {
+		if len(s.Failures) == 0 {
+			say("the goal %s has held in no shard (the shards' logs say why)", g.Name)
+		}
 	}
 	for _, f := range s.Pending() {
 		say("the earlier failure %s has not passed in this job", f.Name)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // Gaps are the settings of a list of holes.
@@ -64,6 +65,10 @@ func (o *Gaps) readings(p *cover.Profile) string {
 func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 	g := grid{}
 	g.row(heading(i))
+	if i.IsSuspicion() {
+		o.addStages(&g, i)
+		return g.String()
+	}
 	for k, h := range holes {
 		if k == o.Most && o.Most > 0 {
 			g.row(fmt.Sprintf("  … and %d more (-all shows them)", len(holes)-k))
@@ -72,6 +77,19 @@ func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 		g.row("  "+hole(i, &h), o.start(i, &h))
 	}
 	return g.String()
+}
+
+// addStages adds a row for each stage of a suspicion. The last that was passed has the command that passes it.
+func (o *Gaps) addStages(g *grid, i *cover.Item) {
+	stages, bins := i.Stages(), (*ijon.Item)(i).Stages()
+	for k, s := range stages {
+		text := plural.Of(s.Passed, "time")
+		isFurthest := k+1 == len(stages) || stages[k+1].Passed == 0
+		if command := o.again(&i.Bins[bins[k].Passed]); isFurthest && command != "" {
+			text += ": " + command
+		}
+		g.row(fmt.Sprintf("  %d  %s", k+1, s.Text), text)
+	}
 }
 
 func heading(i *cover.Item) string {
@@ -83,6 +101,8 @@ func heading(i *cover.Item) string {
 	}
 	if i.Vacuous() {
 		text += ", " + neverDone(i)
+	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() {
+		text += ", " + obstacle
 	}
 	if i.Rare {
 		text += ", rare"
@@ -137,6 +157,8 @@ type Gap struct {
 	From  string `json:",omitempty"` // the bin to start from
 	First string `json:",omitempty"` // the input or test that hit that bin first
 	Again string `json:",omitempty"` // the command that runs that again
+
+	Obstacle string `json:",omitempty"` // see [cover.Item.Obstacle]
 }
 
 // List returns the holes of the items of the profile. A [Report] has those of automatic crosses.
@@ -144,7 +166,7 @@ func (o *Gaps) List(p *cover.Profile) []Gap {
 	list := []Gap{}
 	for _, i := range p.Items {
 		for _, h := range i.Holes() {
-			g := Gap{Package: i.Package, Kind: i.Kind, Title: i.Title(), Key: i.Key, Pos: i.Pos, Name: h.Name}
+			g := Gap{Package: i.Package, Kind: i.Kind, Title: i.Title(), Key: i.Key, Pos: i.Pos, Name: h.Name, Obstacle: i.Obstacle()}
 			for _, k := range h.Bins {
 				g.Bins = append(g.Bins, i.Bins[k].Name)
 			}

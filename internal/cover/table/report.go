@@ -43,6 +43,8 @@ type ItemReport struct {
 	Kind, Name, Key, Pos string
 	Part
 	Remarks []string `json:",omitempty"`
+
+	Obstacle string `json:",omitempty"` // see [cover.Item.Obstacle]
 }
 
 func partOf(items []*cover.Item, edges []*cover.Edge) Part {
@@ -60,7 +62,7 @@ func NewReport(p *cover.Profile) *Report {
 		for _, g := range pkg.Groups {
 			group := GroupReport{g.Name, partOf(g.Items, nil), nil}
 			for _, i := range g.Items {
-				group.Items = append(group.Items, ItemReport{i.Kind, i.Name, i.Key, i.Pos, partOf([]*cover.Item{i}, nil), remarks(i, storedName)})
+				group.Items = append(group.Items, ItemReport{i.Kind, i.Name, i.Key, i.Pos, partOf([]*cover.Item{i}, nil), remarks(i, storedName), i.Obstacle()})
 			}
 			list.Groups = append(list.Groups, group)
 		}

@@ -101,6 +101,8 @@ func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 	}
 	if i.Vacuous() {
 		list = append(list, neverDone(i))
+	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() && !hasNever(i) {
+		list = append(list, obstacle)
 	}
 	for k := range i.Bins {
 		if b := &i.Bins[k]; b.Kind == ijon.Info && b.Hits > 0 && (b.Name == "outside" || b.Name == "skipped") {
@@ -116,9 +118,17 @@ func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 	return list
 }
 
-// neverDone says that the item was never evaluated.
+func hasNever(i *cover.Item) bool {
+	return slices.ContainsFunc(i.Bins, func(b cover.Bin) bool { return b.Kind == ijon.Never })
+}
+
+// neverDone says that the item was never evaluated, and why if its bins show that.
 func neverDone(i *cover.Item) string {
 	switch {
+	case i.Obstacle() != "":
+		return i.Obstacle()
+	case i.Property() && len(i.Stages()[0].Conditions) > 0 && i.Kind != string(ijon.VerbSometimes):
+		return "never evaluated: its line never ran"
 	case i.Kind == "unreachable":
 		return "never reached"
 	case i.Property():

@@ -54,6 +54,8 @@ type Account struct {
 	Failures    int    // that are reported, and that no person has accepted
 	Unaccounted uint64 // failing runs that are neither reported nor accepted
 	Untested    int    // things that were to be tested and were not: a step, an operation, a shard
+
+	Goals Goals // that were asked for
 }
 
 // Verdict applies the rule. A failure counts even if the rest is in doubt.
@@ -61,7 +63,7 @@ func (a Account) Verdict() Verdict {
 	switch {
 	case a.Failures > 0:
 		return Failed
-	case a.Unaccounted > 0, a.Untested > 0, a.ToldNothing(), a.MostlyUnfinished():
+	case a.Unaccounted > 0, a.Untested > 0, a.ToldNothing(), a.MostlyUnfinished(), len(a.Goals.Open()) > 0:
 		return Inconclusive
 	}
 	return Passed

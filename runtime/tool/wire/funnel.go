@@ -2,6 +2,71 @@
 
 package wire
 
+// Funnels say how far some runs have got towards the goals of their search; see package funnel.
+type Funnels struct {
+	Runs   uint64
+	Traits []TraitCount `json:",omitempty"` // of all those runs
+	Each   []Funnel
+}
+
+// A Funnel has the counts for one suspicion, or for the other annotations of a goal.
+type Funnel struct {
+	Name     string `sum:"key"`
+	Levels   []Level
+	Ends     Ends          // of the runs that have reached it
+	Failures []FailingRuns `json:",omitempty"`
+	Nearest  Nearest       `json:",omitzero"`
+}
+
+// A Level counts the runs that have got equally far.
+type Level struct {
+	Depth int `sum:"key"`
+	Runs  uint64
+
+	// Traits are counted only while a process knows no deeper level, so only those of the deepest are complete.
+	Traits []TraitCount `json:",omitempty"`
+}
+
+// Ends counts runs by how they have ended.
+type Ends struct {
+	Passed  uint64 `json:",omitempty"` // all their checks
+	Excused uint64 `json:",omitempty"` // from some checks, or those could not decide
+	Known   uint64 `json:",omitempty"` // they have met a failure that is known or set aside, and may have gone past it
+	Dropped uint64 `json:",omitempty"` // they had no room for all attempts at a suspicion that must never be complete
+	Failed  uint64 `json:",omitempty"`
+}
+
+// FailingRuns are the runs that have failed with one key.
+type FailingRuns struct {
+	Key    string `sum:"key"`
+	Stages int    `sum:"max"` // that the furthest of them has passed
+	Runs   uint64 // those that have passed all stages
+}
+
+// Nearest is the best example of the runs of a funnel.
+type Nearest struct {
+	Rank   uint64   `json:",string" sum:"rank"`
+	Depth  int      `sum:"ranked"`
+	Passes bool     `sum:"ranked"`
+	Run    *Outcome `sum:"ranked"` // with its input
+}
+
+// Level returns the level of a depth, which it adds if need be. It is valid until the next call.
+func (f *Funnel) Level(depth int) *Level {
+	return findOrAdd(&f.Levels, Level{Depth: depth}, func(l Level) bool { return l.Depth == depth })
+}
+
+// Failure is like Level for the runs that have failed with a key.
+func (f *Funnel) Failure(key string) *FailingRuns {
+	return findOrAdd(&f.Failures, FailingRuns{Key: key}, func(r FailingRuns) bool { return r.Key == key })
+}
+
+// A TraitCount counts the runs that have a trait.
+type TraitCount struct {
+	Trait `sum:"key"`
+	Runs  uint64
+}
+
 // A Trait is something that a run has, and another may lack.
 type Trait struct {
 	Kind  TraitKind

@@ -19,6 +19,9 @@ const MaxInput = 1 << 20
 // MaxCauses is how many causes of a run there is room for.
 const MaxCauses = 1 << 12
 
+// maxLastBins is how many bins of a run there is room for.
+const maxLastBins = 1 << 14
+
 // sharedMemory is the layout of the file.
 type sharedMemory struct {
 	execs, beats   atomic.Uint64 // runs begun in this process, and signs of progress within runs
@@ -27,6 +30,8 @@ type sharedMemory struct {
 	length, causes int64         // of input and ids
 	input          [MaxInput]byte
 	ids            [MaxCauses]ijon.ID
+	hits           atomic.Uint32 // of bins
+	bins           [maxLastBins]atomic.Uint32
 }
 
 const sharedSize = int64(unsafe.Sizeof(sharedMemory{}))
@@ -89,6 +94,7 @@ func (s *Shared) Start(input []byte, causes []ijon.ID) {
 	}
 	s.length = int64(copy(s.input[:], input))
 	s.causes = int64(copy(s.ids[:], causes))
+	s.hits.Store(0)
 	s.execs.Add(1)
 	s.running.Store(true)
 }
@@ -113,6 +119,21 @@ func (s *Shared) UpdateFrom(offset int, tail []byte) {
 	if s != nil && offset <= MaxInput {
 		s.length = int64(offset + copy(s.input[offset:], tail))
 	}
+}
+
+// NoteBin records that the run in progress has hit a bin. Any goroutine may call it.
+func (s *Shared) NoteBin(bin uint32) {
+	if n := s.hits.Add(1); n <= maxLastBins {
+		s.bins[n-1].Store(bin)
+	}
+}
+
+// Bins returns the bins that the last run of a process has noted.
+func (s *Shared) Bins() (bins []uint32) {
+	for i := range min(s.hits.Load(), maxLastBins) {
+		bins = append(bins, s.bins[i].Load())
+	}
+	return bins
 }
 
 // Beats returns the number of calls of Beat.

@@ -115,6 +115,7 @@ type Message struct {
 	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
 	Crosses     *[]Cross     `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
 	Reach       *MutantReach `json:",omitempty"` // in a build with mutants, none of which is on
+	Funnels     *Funnels     `json:",omitempty"` // of the runs since the last such message
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure, Crosses and first hits of bins
@@ -142,6 +143,9 @@ type Description struct {
 	Draws            bool              `json:",omitempty"` // the code takes random numbers, map orders or the time from its input
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Servers          []string          `json:",omitempty"` // the packages of the code under test
+
+	Places map[string][]ijon.ID `json:",omitempty"` // of the stages of each suspicion, by its key
+
 	Layout
 }
 
@@ -319,6 +323,9 @@ type Touched struct {
 	Slots    []Reach  // max slots
 	Bins     []uint32 // by their numbers
 	Edges    []uint32 `json:",omitempty"` // the numbers of their counters, in order
+
+	Visited []ijon.ID     `json:",omitempty"` // the annotations that have left a value or a record
+	Class   verdict.Class `json:",omitempty"` // how the run counts for a goal, unless it has failed
 }
 
 // A Reach is the value that a run reached in a max slot.
@@ -339,6 +346,7 @@ type Outcome struct {
 	Timeline []string `json:",omitempty"`
 	Narrated []Record `json:",omitempty"` // what the rows of Timeline stand for, unless Played has that; see [Outcome.Records]
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
+	LastBins []uint32 `json:"-"`          // that a run of bytes or nodes had hit when it ended its process
 	Skipped  bool     // t.Skip
 	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run
 

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -107,6 +108,7 @@ func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.
 	cover := newCoverage(covered, config.Worker)
 	ijon.Enable()
 	r := newRunner(call, e, shared)
+	shareBins(r)
 	if e.Executor == nil {
 		r.mutate(config.Mutant)
 		r.known.start()
@@ -155,6 +157,7 @@ func describe(f *testing.F, fn any, signature args.Signature, link *Link) {
 		Annotations: ijon.Annotations(),
 		Items:       ijon.Items(),
 		Servers:     ijon.ServerPackages(),
+		Places:      funnel.Places(),
 		Layout:      layoutOf(ijon.Declared()),
 	}
 	d.Module, d.Manifest = ijon.Program()

@@ -84,6 +84,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	}
 	if s.run.request.Touch {
 		o.Touched = s.feedback.Touched()
+		o.Touched.Class = classForGoals(o, &s.run.outcome)
 	}
 	if s.gains != nil {
 		s.gains.noteRecords(&s.feedback)

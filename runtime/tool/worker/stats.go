@@ -118,6 +118,7 @@ func (w *Worker) sendStats(report *wire.Stats) {
 	for i := range w.stats.aside {
 		w.sendAside(&w.stats.aside[i])
 	}
+	w.sendFunnels()
 	w.link.send(&wire.Message{Stats: report, Spent: w.spent()})
 	if n := w.run.nodes; n != nil {
 		w.account.due.Add(n.TakeAccount())

@@ -6,6 +6,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -65,7 +66,8 @@ type Worker struct {
 	stats   stats
 	account accountant
 	cover   *coverage
-	gains   *gains // nil if an executor makes the runs
+	gains   *gains          // nil if an executor makes the runs
+	goals   *funnel.Counter // nil if the search has nothing to answer
 	Notes   *feedback.Notes
 	usual   usualWork
 	reaches []mutantCount // the runs that reach each mutant
@@ -90,6 +92,7 @@ func newWorker(newDriver func(*Worker) (Driver, error), r *runner, config wire.C
 	if r.executor == nil {
 		w.gains = newGains()
 	}
+	w.goals = newGoalCounter(config.Goal)
 	if w.driver, err = newDriver(w); err != nil {
 		return nil, err
 	}
@@ -143,6 +146,7 @@ func (w *Worker) done(_ []byte, o *wire.Outcome) {
 	}
 	w.count(a)
 	w.classify(o)
+	w.countGoals(o)
 	if !a.Again {
 		w.reportMutants(o)
 		if a.Imported && !a.Costly && o.Ending == wire.OK && w.Config.Worker == 0 {
@@ -252,7 +256,8 @@ func (w *Worker) fail(o *wire.Outcome) {
 		return
 	case repeated && !w.Config.Which.Repeats(o.Text):
 		return
-	case !repeated && w.tooFine(o):
+	case w.tooFine(o):
+		w.Notes.Overfine(o.Check)
 		w.endsAside(wire.Unexamined, "its check has failed in too many states to tell them apart", o)
 		return
 	}
@@ -277,11 +282,7 @@ func (w *Worker) fail(o *wire.Outcome) {
 // failure; a harness that names more does not group them.
 const maxStatesOfOracle = 16
 
-// tooFine reports whether the oracle has been violated in too many states.
+// tooFine reports whether a failure is new, and its oracle has been violated in too many states.
 func (w *Worker) tooFine(o *wire.Outcome) bool {
-	if o.State == "" || w.violated[o.Check] < maxStatesOfOracle {
-		return false
-	}
-	w.Notes.Overfine(o.Check)
-	return true
+	return o.State != "" && w.violated[o.Check] >= maxStatesOfOracle && !w.keys[o.Key]
 }

@@ -313,6 +313,7 @@ func (v *Coverage) Observed(first *wire.Covered, readings []wire.Reading, elapse
 // Summary says what has been tested after some runs. The other arguments are those of [tested.Of].
 func (v *Coverage) Summary(runs uint64, dependencies []string, source func(file string) ([]byte, error)) *tested.Summary {
 	t := tested.Of(v.profile, v.desc, dependencies, source)
+	t.AddAnnotations(v.profile, v.desc, v.goal)
 	t.Goals = tested.Goals(v.profile, v.lateBins(runs))
 	return t
 }

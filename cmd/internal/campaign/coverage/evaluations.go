@@ -7,11 +7,12 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
 )
 
 // Evaluations returns which checks this search has evaluated. Hits of earlier searches do not count, since their code
-// may have been different.
-func (v *Coverage) Evaluations() progress.Evaluations {
+// may have been different. It leaves out the suspicions that the search has to answer anyway.
+func (v *Coverage) Evaluations(questions []funnel.Question) progress.Evaluations {
 	// The points of a covergroup are sampled together, and its crosses and transitions may have no bin for a sample.
 	type unit struct{ pkg, group, key string }
 	unitOf := func(i *cover.Item) unit {
@@ -21,15 +22,16 @@ func (v *Coverage) Evaluations() progress.Evaluations {
 		return unit{pkg: i.Package, group: i.Group, key: i.Kind + i.Key}
 	}
 	isHit := map[unit]bool{}
-	for k, bin := range v.bins {
-		if item := v.owners[k]; bin.Hits > v.past.bins[k] {
+	for index := range v.profile.Items {
+		if item := v.OwnItem(index, nil); isEvaluated(item) {
 			isHit[unitOf(item)] = true
 			isHit[unit{pkg: item.Package, group: item.Group}] = true
 		}
 	}
 	all := progress.Evaluations{}
-	for _, item := range v.profile.Items {
-		if v.mustEvaluate(item) {
+	for index, item := range v.profile.Items {
+		isAsked := slices.ContainsFunc(questions, func(q funnel.Question) bool { return q.Asked && q.IsCheck() && q.Items[0] == index })
+		if v.mustEvaluate(item) && !isAsked {
 			name := item.Kind + " " + item.Title()
 			if item.Pos != "" {
 				name = item.Pos + ": " + name
@@ -38,6 +40,18 @@ func (v *Coverage) Evaluations() progress.Evaluations {
 		}
 	}
 	return all
+}
+
+// isEvaluated reports whether a check has had something to judge. A suspicion of one stage has that if its place comes,
+// and any other if it is begun.
+func isEvaluated(item *cover.Item) bool {
+	if item.Group != "" { // a sample in no bin counts too
+		return slices.ContainsFunc(item.Bins, func(b cover.Bin) bool { return b.Hits > 0 })
+	}
+	if stages := item.Stages(); item.IsSuspicion() && len(stages) == 1 {
+		return stages[0].Came > 0 || len(stages[0].Conditions) == 0
+	}
+	return !item.Vacuous()
 }
 
 // mustEvaluate reports whether an item is a check that holds only as far as it is evaluated. That leaves out

@@ -1,9 +1,14 @@
 package folder
 
 import (
+	"errors"
+	"net/url"
+	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -45,4 +50,57 @@ func (f *Folder) KeptClass(run *Failure) wire.Class {
 		return run.kept.Class
 	}
 	return ""
+}
+
+// goalsDir is the kind of directory that has the best runs for the goals of a search.
+const goalsDir = "goals"
+
+// The files there are named after a goal or a suspicion, then one of these, and then the kind of input.
+const (
+	passedMark  = ".passed"  // the run has reached it, and passes
+	nearestMark = ".nearest" // any other run
+)
+
+const bytesExt = ".input"
+
+var inputExts = []string{judge.ScenarioExt, bytesExt}
+
+// KeepForGoal writes the input of the best run for a goal or a suspicion, and returns its file.
+func (f *Folder) KeepForGoal(name string, run *Failure, hasPassed bool) (file string, err error) {
+	dir, mark, ext := f.OwnKeptDir(goalsDir), nearestMark, bytesExt
+	if hasPassed {
+		mark = passedMark
+	}
+	if run.Steps {
+		ext = judge.ScenarioExt
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", err
+	}
+	file = filepath.Join(dir, url.PathEscape(name)+mark+ext)
+	return file, wholefile.Write(file, run.Input, 0o644)
+}
+
+// ForgetNearest removes the nearest run of an earlier search. A run that has passed stays until there is another.
+func (f *Folder) ForgetNearest(name string) (err error) {
+	for _, ext := range inputExts {
+		file := filepath.Join(f.OwnKeptDir(goalsDir), url.PathEscape(name)+nearestMark+ext)
+		err = errors.Join(err, wholefile.IgnoreMissing(os.Remove(file)))
+	}
+	return err
+}
+
+// PassedRuns returns the files of the runs that have reached a goal or a suspicion and have passed. Each campaign in
+// a directory has at most one.
+func PassedRuns(dir, name string) (files []string, err error) {
+	entries, err := os.ReadDir(filepath.Join(dir, keptDir))
+	for _, e := range entries {
+		for _, ext := range inputExts {
+			file := filepath.Join(dir, keptDir, e.Name(), url.PathEscape(name)+passedMark+ext)
+			if _, err := os.Stat(file); err == nil {
+				files = append(files, file)
+			}
+		}
+	}
+	return files, wholefile.IgnoreMissing(err)
 }

@@ -6,10 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/posix"
@@ -76,6 +78,30 @@ func (s *Status) Verdict() verdict.Verdict {
 		}
 	}
 	return unfinished.Verdict()
+}
+
+// ShardPrefix begins the name of a shard's campaign.
+const ShardPrefix = "shard-"
+
+// VerdictOf returns that on all campaigns of a directory. A goal of its shards has held if it has in any of them.
+func VerdictOf(all []*Status) (sum verdict.Verdict) {
+	isEndedShard := func(s *Status) bool {
+		return strings.HasPrefix(s.Name, ShardPrefix) && s.Ended && !s.isPreparing && s.Progress != nil && s.Progress.Verdict != progress.Pending
+	}
+	var goals verdict.Goals
+	for _, s := range all {
+		if isEndedShard(s) {
+			goals = goals.Plus(answer.Goals(s.Progress.Answers))
+		}
+	}
+	for _, s := range all {
+		if isEndedShard(s) && len(s.Progress.Answers) > 0 {
+			sum = sum.And(s.Progress.VerdictWith(goals))
+		} else {
+			sum = sum.And(s.Verdict())
+		}
+	}
+	return sum
 }
 
 // ReadStatus reads the status of all campaigns in the directory dir, the one without a name

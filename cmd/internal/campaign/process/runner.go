@@ -171,7 +171,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 }
 
 // await returns the outcome of the run that has been requested. The process had made before runs.
-func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {
+func (r *Runner) await(ctx context.Context, before uint64) (o wire.Outcome, err error) {
 	p := r.p
 	slow := newStall(r.Timeout, p.cmd.Process.Pid)
 	hangs := func() bool {
@@ -185,17 +185,20 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 	if m.Outcome != nil && m.Error == "" {
 		return death.Settled(*m.Outcome), nil
 	}
-	hasBegun := p.shared.Execs() != before
+	hasBegun, bins := p.shared.Execs() != before, p.shared.Bins()
 	r.fresh()
 	switch {
 	case m.Error != "":
 		return wire.Outcome{}, crash.Explain(errors.New("the test binary cannot run the input: " + m.Error))
 	case err == errHung:
-		return p.outcome(true, r.Timeout)
+		o, err = p.outcome(true, r.Timeout)
+		o.LastBins = bins
+		return o, err
 	case err != errExited:
 		return wire.Outcome{}, err
 	}
-	o, err := p.outcome(false, 0)
+	o, err = p.outcome(false, 0)
+	o.LastBins = bins
 	if err == nil && !hasBegun {
 		return wire.Outcome{}, fmt.Errorf("%w (%v)", ErrIdle, &TargetError{p.cmd.ProcessState.String(), p.output.String()})
 	}

@@ -32,7 +32,8 @@ type Ending struct {
 	Output string
 
 	p       *process
-	input   []byte // of the last run
+	input   []byte   // of the last run
+	bins    []uint32 // that it has hit
 	hung    bool
 	timeout time.Duration
 }
@@ -41,7 +42,7 @@ type Ending struct {
 // host is to blame.
 func (e *Ending) Outcome() (wire.Outcome, error) {
 	o, err := e.p.outcome(e.hung, e.timeout)
-	o.Input = e.input
+	o.Input, o.LastBins = e.input, e.bins
 	return o, err
 }
 
@@ -58,6 +59,7 @@ func (t Target) Search(ctx context.Context, config wire.Config, w Watcher) (*End
 	e.State, e.Output = p.cmd.ProcessState, p.output.String()
 	e.Unfinished = e.Stopped && p.shared.Running()
 	e.Stalled = e.Stalled && e.Unfinished
+	e.bins = p.shared.Bins()
 	var inputErr, causesErr error
 	e.input, inputErr = p.shared.Input()
 	e.Causes, causesErr = p.shared.Causes()

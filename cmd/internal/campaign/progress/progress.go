@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
@@ -74,8 +75,11 @@ type Progress struct {
 	Random      bool            `json:",omitempty"` // feedback has guided no run of bytes or nodes yet, so no input has been kept
 	Tested      *tested.Summary `json:",omitempty"`
 
+	// Answers has one for each suspicion, or with a goal for each part of that.
+	Answers []answer.Answer `json:",omitempty"`
+
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
-	// It follows from Runs, Failures and the counts below.
+	// It follows from Runs, Failures, Answers and the counts below.
 	Verdict string `json:",omitempty"`
 	verdict.Gaps
 	Unaccounted uint64   `json:",omitempty"` // failing runs that are neither reported nor accepted
@@ -99,6 +103,9 @@ type Instances struct {
 // Brief returns the part of p for stats.jsonl, with or without the long lists of methods and states.
 func (p Progress) Brief(lists bool) *Progress {
 	p.Mutators = nil
+	if !lists {
+		p.Answers = answer.Brief(p.Answers)
+	}
 	if p.Account != nil && !lists {
 		short := *p.Account
 		short.Calls, p.Account = nil, &short

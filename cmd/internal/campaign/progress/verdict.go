@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
@@ -19,6 +20,7 @@ type Facts struct {
 	Unchecked     bool        // the cluster has no clients and no checks
 	Ended         bool        // the search has ended without an error
 	Near          bool        // the search tries only edits of the user's scenario
+	SharesGoals   bool        // the caller judges the answers, together with those of other fuzz functions
 	HasAssertions bool        // an annotation or a call of Violated can fail a run
 	Unrepeated    bool        // a stored failure has not repeated, although the code is the same
 	Unreadable    int         // the number of scenarios in testdata that cannot be read
@@ -49,7 +51,11 @@ func AddVerdict(p *Progress, facts Facts) {
 	default:
 		doubtChecks(p, facts)
 	}
-	switch v := p.account().Verdict(); {
+	account := p.account()
+	if doubt := answer.Doubt(p.Answers); doubt != "" && !facts.SharesGoals {
+		account.Goals, p.Doubts = answer.Goals(p.Answers), append(p.Doubts, doubt)
+	}
+	switch v := account.Verdict(); {
 	case v == verdict.Failed:
 		p.Verdict = string(v)
 		p.Doubts = nil
@@ -61,7 +67,14 @@ func AddVerdict(p *Progress, facts Facts) {
 	}
 }
 
-// account returns the counts that decide the verdict.
+// VerdictWith returns the verdict of a search that has ended, if goals has the counts of all its shards.
+func (p *Progress) VerdictWith(goals verdict.Goals) verdict.Verdict {
+	account := p.account()
+	account.Goals = goals
+	return account.Verdict()
+}
+
+// account returns the counts that decide the verdict, but for the goals.
 func (p *Progress) account() verdict.Account {
 	return verdict.Account{Runs: p.Runs, Gaps: p.Gaps, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
 }

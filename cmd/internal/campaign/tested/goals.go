@@ -24,11 +24,11 @@ type Goal struct {
 // mostHoles bounds Goal.Holes.
 const mostHoles = 8
 
-// Goals returns the goals that the user has given to items of a profile.
+// Goals returns the goals that the user has given to items of a profile. Suspicions are no part of them.
 func Goals(p *cover.Profile, late map[*cover.Bin]bool) (goals []Goal) {
 	items := map[string][]*cover.Item{}
 	for _, i := range p.Items {
-		if i.Goal != "" && i.Goal != ijon.ChangeGoal && i.Goal != ijon.MutantGoal {
+		if i.Goal != "" && !isAdded(i.Goal) && !i.IsSuspicion() {
 			items[i.Goal] = append(items[i.Goal], i)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -36,7 +37,7 @@ const mostMissed = 100
 // Assertions are the verbs of the annotations that check something when they are evaluated.
 var Assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
 
-// Of sums up a profile of the target, except for its goals.
+// Of sums up a profile of the target, except for its goals and what each annotation has seen.
 func Of(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Summary {
 	t := new(Summary)
 	inProcess := !engine.Of(d).Servers
@@ -69,15 +70,11 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	default:
 		t.Next = worthCalling(t.Largest, dependencies, source)
 	}
-	if inProcess {
-		t.Readings = p.Readings
-		t.Items = itemReports(p)
-	}
 	t.Missed, t.Largest = len(t.Largest), t.Largest[:min(len(t.Largest), mostMissed)]
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
 		if !slices.Contains(Assertions, ijon.Verb(i.Kind)) {
-			if inProcess && Forbids(i.Bins) {
+			if (inProcess || i.IsSuspicion()) && Forbids(i.Bins) {
 				t.Assertions++
 			}
 			continue
@@ -97,11 +94,25 @@ func Forbids(bins []ijon.Bin) bool {
 	return slices.ContainsFunc(bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
 }
 
-// itemReports sums up the items of a profile, except those that ijongo has added to aim the search.
-func itemReports(p *cover.Profile) (list []table.ItemReport) {
+// AddAnnotations adds what each annotation has seen in a search of bytes or nodes. If the user has named a goal, it
+// adds only the annotations of that, and the checks.
+func (t *Summary) AddAnnotations(p *cover.Profile, d *wire.Description, goal string) {
+	if engine.Of(d).Servers {
+		return
+	}
+	isShown := func(own string) bool { return goal == "" || isAdded(goal) || own == goal }
+	t.Readings = ordered.Filter(p.Readings, func(r wire.Reading) bool { return isShown(r.Goal) })
+	t.Items = itemReports(ordered.Filter(p.Items, func(i *cover.Item) bool { return isShown(i.Goal) || Forbids(i.Bins) }))
+}
+
+// isAdded reports whether ijongo adds the annotations of a goal, to aim the search.
+func isAdded(goal string) bool { return goal == ijon.ChangeGoal || goal == ijon.MutantGoal }
+
+// itemReports sums up the items that the user has written. It leaves out suspicions, which get answers.
+func itemReports(items []*cover.Item) (list []table.ItemReport) {
 	var written []*cover.Item
-	for _, i := range p.Items {
-		if i.Goal != ijon.ChangeGoal && i.Goal != ijon.MutantGoal {
+	for _, i := range items {
+		if !isAdded(i.Goal) && !i.IsSuspicion() {
 			titled := *i
 			titled.Name = i.Title()
 			written = append(written, &titled)

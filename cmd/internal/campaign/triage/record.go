@@ -45,7 +45,7 @@ func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
 // copy has, and not a check of the harness.
 func annotated(oracle string, d *wire.Description) bool {
 	return slices.ContainsFunc(d.Items, func(i ijon.Item) bool {
-		return i.Pos != "" && (oracle == i.Kind+" "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": "))
+		return i.Pos != "" && (oracle == i.Kind+" "+i.Name || i.IsSuspicion() && oracle == "never "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": "))
 	})
 }
 

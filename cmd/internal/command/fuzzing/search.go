@@ -115,6 +115,9 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	}
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
 	c.Source = t.Sources(ctx).Read
+	for _, a := range bin.Manifest.Annotations {
+		c.Lines = append(c.Lines, a.Lines())
+	}
 	c.Dependencies = bin.Manifest.Dependencies
 	c.Target.SnapshotMemory = s.SnapshotMemory
 	if s.SnapshotMemory == 0 || !s.Snapshots {

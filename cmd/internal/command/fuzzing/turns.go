@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -32,6 +34,8 @@ type Tally struct {
 
 	function    target.Function
 	evaluations progress.Evaluations
+	goals       verdict.Goals   // of all its searches
+	answers     []answer.Answer // of the last
 }
 
 // Failed reports whether a search has found a failure.
@@ -46,6 +50,7 @@ func (t *Tally) add(r *campaign.Result) {
 	}
 	t.Unchecked = r.Unchecked
 	t.evaluations.Add(r.Evaluations)
+	t.goals, t.answers = t.goals.Plus(answer.Goals(r.Answers)), r.Answers
 	if len(r.Doubts) > 0 {
 		t.Doubts = r.Doubts
 	}
@@ -79,6 +84,7 @@ func (s Search) InTurns(ctx context.Context, functions []target.Function, turn T
 		}
 	}
 	doubtUnevaluated(all)
+	doubtOpenGoals(all)
 	return all, interrupted
 }
 
@@ -94,6 +100,24 @@ func doubtUnevaluated(all []*Tally) {
 			t.evaluations[check] = ofAll[check]
 		}
 		if doubt := t.evaluations.Doubt(); doubt != "" && !t.Failed() {
+			t.Verdict = t.Verdict.And(verdict.Inconclusive)
+			t.Doubts = append(t.Doubts, doubt)
+		}
+	}
+}
+
+// doubtOpenGoals is like doubtUnevaluated for the goals that have held in none of the functions.
+func doubtOpenGoals(all []*Tally) {
+	var ofAll verdict.Goals
+	for _, t := range all {
+		ofAll = ofAll.Plus(t.goals)
+	}
+	open := ofAll.Open()
+	isOpen := func(a answer.Answer) bool {
+		return slices.ContainsFunc(open, func(g verdict.Goal) bool { return g.Name == a.Name })
+	}
+	for _, t := range all {
+		if doubt := answer.Doubt(ordered.Filter(t.answers, isOpen)); doubt != "" && !t.Failed() {
 			t.Verdict = t.Verdict.And(verdict.Inconclusive)
 			t.Doubts = append(t.Doubts, doubt)
 		}

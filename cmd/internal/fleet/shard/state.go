@@ -72,20 +72,21 @@ type Counts struct {
 
 	// As in a [verdict.Account]:
 	verdict.Gaps
-	Unaccounted uint64 `json:",omitempty"`
-	Untested    int    `json:",omitempty"`
+	Unaccounted uint64        `json:",omitempty"`
+	Untested    int           `json:",omitempty"`
+	Goals       verdict.Goals `json:",omitempty"`
 }
 
 // Account returns the counts that decide a verdict. Without any run it is a pass, as tests may have none to run.
 func (c Counts) Account() verdict.Account {
-	return verdict.Account{Runs: max(c.Runs, 1), Gaps: c.Gaps, Unaccounted: c.Unaccounted, Untested: c.Untested}
+	return verdict.Account{Runs: max(c.Runs, 1), Gaps: c.Gaps, Unaccounted: c.Unaccounted, Untested: c.Untested, Goals: c.Goals}
 }
 
 // Plus returns the sum of two counts.
 func (c Counts) Plus(d Counts) Counts {
 	return Counts{
 		c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted, c.Undecided + d.Undecided,
-		c.Gaps.Plus(d.Gaps), c.Unaccounted + d.Unaccounted, c.Untested + d.Untested,
+		c.Gaps.Plus(d.Gaps), c.Unaccounted + d.Unaccounted, c.Untested + d.Untested, c.Goals.Plus(d.Goals),
 	}
 }
 

@@ -9,12 +9,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -38,6 +40,7 @@ func Live(p *progress.Progress) doc.Sheet {
 }
 
 // OnPage is like [Of], without what the coverage page has in tables: annotations, crosses, holes and the names of functions.
+// It has the answers instead.
 func OnPage(p *progress.Progress) (rows doc.Sheet) {
 	const mostStates = 5 // a large server has hundreds, with long names
 	for _, r := range Of(p) {
@@ -50,6 +53,9 @@ func OnPage(p *progress.Progress) (rows doc.Sheet) {
 		if r.Label != "crosses" && r.Label != "bins" && r.Label != annotationsLabel && r.Lead != nearestHoles {
 			rows = append(rows, r)
 		}
+	}
+	for _, a := range p.Answers {
+		rows = append(rows, row{Label: "answers", Lead: a.Headline()})
 	}
 	return rows
 }
@@ -75,6 +81,9 @@ func searchOf(p *progress.Progress) *search {
 }
 
 func (s *search) hasMachines() bool { return len(s.account.Machines) > 0 }
+
+// isForGoal reports whether the user has named a goal. The search of changed code has one too, but gives no answers.
+func (s *search) isForGoal() bool { return s.Goal != "" && len(s.Answers) > 0 }
 
 // isCluster reports whether the search is of a cluster, and not of bytes or nodes. A report need not have an account,
 // which lists the machines.
@@ -167,6 +176,10 @@ func (s *search) code() {
 		return
 	}
 	lead := fmt.Sprintf("%d %% ran, %d of %s%s", 100*t.Covered/t.Edges, t.Covered, plural.Of(t.Edges, "edge"), s.withEarlier())
+	if s.isForGoal() { // the functions that never ran are mostly about something else
+		s.say("code", lead, 0)
+		return
+	}
 	if t.Missed == 0 {
 		s.say("code", lead+"; every function ran", 0)
 		return
@@ -205,17 +218,23 @@ func (s *search) sweep() {
 	s.list(row{Label: "sweep", Lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), Items: lists}, 0, 0, 3)
 }
 
-// goals says how far each goal is. If there are many, that of the search has the first claim to the room.
+// goals says how many bins each goal has, or only that of the search.
 func (s *search) goals() {
 	const few = 3
 	for _, g := range s.tested.Goals {
 		text, rank, holesRank := fmt.Sprintf("%s: %d of %s%s", g.Name, g.Covered, plural.Of(g.Wanted, "bin"), s.withEarlier()), 2, 4
-		if g.Name == s.Goal {
+		switch {
+		case g.Name == s.Goal:
 			rank, holesRank = 0, 0
-		} else if len(s.tested.Goals) <= few {
+		case s.isForGoal():
+			continue
+		case len(s.tested.Goals) <= few:
 			rank = 0
 		}
+		undecided := slices.IndexFunc(s.Answers, func(a answer.Answer) bool { return !a.Suspicion && a.Answer == verdict.Undecided })
 		switch {
+		case undecided >= 0:
+			text += ", but " + s.Answers[undecided].Reason()
 		case g.Covered == g.Wanted, g.Covered == 0:
 		case g.Late > 0:
 			text += fmt.Sprintf(", still gaining (%d recently)", g.Late)

@@ -21,6 +21,7 @@ var rules = []func(*search) string{
 	(*search).decideRuns,
 	(*search).getAnswers,
 	(*search).makeEnoughRuns,
+	(*search).settleOpenGoal,
 	(*search).signLies,
 	(*search).reachAnnotation,
 	(*search).reachMuchCode,
@@ -32,10 +33,24 @@ var rules = []func(*search) string{
 	(*search).countCode,
 }
 
+// goalRules take the place of rules if the user has named a goal.
+var goalRules = []func(*search) string{
+	(*search).fixFailure,
+	(*search).settleOpenGoal,
+	(*search).addChecks,
+	(*search).reachMoreOfGoal,
+	(*search).fillHoles,
+	(*search).sharpenGoal,
+}
+
 // Advice returns the one thing that would most improve the harness of a search, given its last report.
 func Advice(p *progress.Progress) string {
 	s := searchOf(p)
-	for _, rule := range rules {
+	table := rules
+	if s.isForGoal() {
+		table = goalRules
+	}
+	for _, rule := range table {
 		if advice := rule(s); advice != "" {
 			return advice
 		}

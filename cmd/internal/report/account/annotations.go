@@ -36,6 +36,8 @@ func (s *search) annotations() {
 		switch {
 		case neverEvaluated && panicked:
 			values = append(values, title+": no value, since its expression panicked")
+		case neverEvaluated && i.Obstacle != "":
+			values = append(values, title+": "+i.Obstacle)
 		case neverEvaluated && i.Kind != "unreachable":
 			unreached = append(unreached, title)
 		default:

@@ -18,10 +18,10 @@
 //	             that never ran
 //	annotations  what each annotation has seen, in a search of bytes or nodes
 //	bins         how many bins are covered
-//	goals        the bins that each goal has hit, and its nearest holes
+//	goals        the bins that each goal has hit, and its nearest holes; with -goal, only that goal
 //	new          whether the last quarter of the runs has reached anything new; with -goal, only
 //	             that goal counts
-//	improve      the change that would most improve the harness
+//	improve      the change that would most improve the harness, or with -goal its answer
 //
 // Only a cluster has these rows:
 //

@@ -3,6 +3,8 @@
 package feedback
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -136,7 +138,19 @@ func (f *Run) Touched() *wire.Touched {
 	for _, t := range f.Maps[ijon.Bins] {
 		w.Bins = append(w.Bins, uint32(t.Element))
 	}
+	w.Visited = slices.Compact(slices.Sorted(f.Visited))
 	return w
+}
+
+// Visited yields the annotations that have left a value or a record, some of them often.
+func (f *Run) Visited(yield func(ijon.ID) bool) {
+	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots} {
+		for _, t := range f.Maps[m] {
+			if !yield(t.ID) {
+				return
+			}
+		}
+	}
 }
 
 // SlotKey identifies the slot of a touch: its annotation and its key.

@@ -44,7 +44,7 @@ func (r *Runner) countRun(v *sim.Violation) {
 	r.account.LongestOutage = max(r.account.LongestOutage, tally.LongestFault)
 	r.countLies()
 	r.countRequests()
-	r.countFaults()
+	r.eachFault(r.countFault)
 	r.countChecks(v)
 }
 
@@ -73,8 +73,8 @@ func (r *Runner) countRequests() {
 	}
 }
 
-// countFaults adds the faults of the latest run by their verbs, such as "kill".
-func (r *Runner) countFaults() {
+// eachFault calls count with the faults of the latest run by their verbs, such as "kill".
+func (r *Runner) eachFault(count func(verb string, injected int, allowed bool)) {
 	spec := r.world.Spec()
 	for verb := range course.Verbs {
 		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
@@ -85,10 +85,10 @@ func (r *Runner) countFaults() {
 		allowed := spec.Faults&neededBit != 0
 		injected := r.world.Tally.Faults[verb]
 		if verb == course.Kill { // a scenario has two verbs for a crash
-			r.countFault(scenario.PowerCut.String(), r.world.Tally.PowerCuts, allowed)
+			count(scenario.PowerCut.String(), r.world.Tally.PowerCuts, allowed)
 			injected -= r.world.Tally.PowerCuts
 		}
-		r.countFault(verb.Word(), injected, allowed)
+		count(verb.Word(), injected, allowed)
 	}
 }
 
@@ -98,6 +98,29 @@ func (r *Runner) countFault(verb string, injected int, allowed bool) {
 	if allowed {
 		sum.Allowed = true
 	}
+}
+
+// listTraits returns the settings of the latest run, and its kinds of operation and fault. The next call reuses the list.
+func (r *Runner) listTraits() []wire.Trait {
+	spec, tally, list := r.world.Spec(), &r.world.Tally, r.traits[:0]
+	if spec == nil || len(tally.Ops) != len(spec.Ops) { // the run has not begun
+		return nil
+	}
+	for _, s := range spec.Settings {
+		list = append(list, wire.Trait{Kind: wire.TraitSetting, Name: s.Name, Value: s.Values[s.Chosen]})
+	}
+	for i, op := range tally.Ops {
+		if op.Called > 0 {
+			list = append(list, wire.Trait{Kind: wire.TraitOperation, Name: spec.Ops[i].Name})
+		}
+	}
+	r.eachFault(func(verb string, injected int, _ bool) {
+		if injected > 0 {
+			list = append(list, wire.Trait{Kind: wire.TraitFault, Name: verb})
+		}
+	})
+	r.traits = list
+	return list
 }
 
 // countChecks counts the checks that the latest run has made, and lists the other checks that the harness declares.

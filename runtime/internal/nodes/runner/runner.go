@@ -31,6 +31,7 @@ type Runner struct {
 	latest  *translation                // the input that was translated last, which Report describes
 	account wire.Account                // what the runs have tested since the last call of TakeAccount
 	fields  map[string]*wire.FieldCount // the lies since then, by the name of their field
+	traits  []wire.Trait                // of the latest run
 
 	isPlainGoTest bool
 
@@ -108,8 +109,9 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 	return nil
 }
 
-// notePassed stores the known failures of the latest run in o. Defer it, because the run may go on to a panic.
-func (r *Runner) notePassed(o *run.Outcome) { o.Passed = r.world.Passed }
+// notePassed stores the known failures and the traits of the latest run in o. Defer it, because the run may go on to
+// a panic.
+func (r *Runner) notePassed(o *run.Outcome) { o.Passed, o.Traits = r.world.Passed, r.listTraits() }
 
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {

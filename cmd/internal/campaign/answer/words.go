@@ -1,0 +1,215 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// mostNames bounds the names in a sentence.
+const mostNames = 4
+
+// Title names what the answer is about.
+func (a *Answer) Title() string {
+	switch {
+	case a.Name == a.Tag:
+		return "goal " + a.Tag
+	case a.Suspicion:
+		return fmt.Sprintf("goal %s (seq %s)", a.Tag, a.Name)
+	}
+	return fmt.Sprintf("goal %s (its other annotations)", a.Tag)
+}
+
+// Headline returns the answer with its title and its reason.
+func (a *Answer) Headline() string { return fmt.Sprintf("%s: %s: %s", a.Title(), a.Answer, a.Reason()) }
+
+// Reason returns the numbers behind the answer, as one sentence.
+func (a *Answer) Reason() string {
+	var parts []string
+	switch a.Answer {
+	case verdict.Breaks:
+		parts = []string{a.breaks()}
+	case verdict.Held:
+		parts = append([]string{fmt.Sprintf("%d of %s %s and passed", a.Passed, plural.Of(a.Runs, "run"), a.reachedIt())}, a.otherEnds("more ")...)
+	case verdict.Undecided:
+		parts = []string{a.undecided()}
+	default:
+		parts = []string{fmt.Sprintf("0 of %s %s", plural.Of(a.Runs, "run"), a.reachedIt())}
+	}
+	if a.Suspicion && a.Answer != verdict.Breaks && (a.Never || a.Answer == verdict.NotReached) {
+		parts = append(parts, a.furthest())
+	}
+	if a.Answer != verdict.NotReached && len(a.Missed) > 0 {
+		var names []string
+		for _, m := range a.Missed {
+			names = append(names, m.Text)
+		}
+		parts = append(parts, "but no run reached "+strings.Join(plural.Some(names, mostNames), ", "))
+	}
+	if a.Answer != verdict.Breaks && len(a.Failures) > 0 {
+		parts = append(parts, a.otherFailure())
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (a *Answer) reachedIt() string {
+	if a.Never {
+		return "put it to the test"
+	}
+	return "reached it"
+}
+
+// Breaking returns the failures of the runs that have passed all stages.
+func (a *Answer) Breaking() []Failure {
+	return ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached })
+}
+
+func (a *Answer) breaks() string {
+	var keys []string
+	for _, f := range a.Breaking() {
+		key := f.Key
+		if f.Needless {
+			key += " (which fails without it too)"
+		}
+		keys = append(keys, key)
+	}
+	text := "a run that reached it fails with " + strings.Join(plural.Some(keys, mostNames), ", ")
+	if a.Passed > 0 && !a.Never {
+		text += fmt.Sprintf("; %s passed", plural.Of(a.Passed, "other"))
+	}
+	return text
+}
+
+func (a *Answer) undecided() string {
+	switch {
+	case a.Passed > 0:
+		return fmt.Sprintf("only %s %s and passed, and it asks for at least %d", plural.Of(a.Passed, "run"), a.reachedIt(), a.AtLeast)
+	case a.Ends.Known == a.Reached:
+		return fmt.Sprintf("every run that %s ended in a known failure, or went past one (%d of %d)", a.reachedIt(), a.Reached, a.Runs)
+	}
+	return fmt.Sprintf("no run that %s has passed: %s", a.reachedIt(), strings.Join(a.otherEnds(""), ", "))
+}
+
+// otherEnds counts the runs that have reached the goal and have not passed. The word follows each number.
+func (a *Answer) otherEnds(word string) (parts []string) {
+	add := func(runs uint64, fate string) {
+		if runs > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s%s", runs, word, fate))
+		}
+	}
+	add(a.Ends.Known, "met a known failure")
+	add(a.Ends.Excused, "had checks that were excused or not decided")
+	add(a.Ends.Dropped, "had too many attempts to follow all")
+	add(a.Ends.Failed, "failed")
+	return parts
+}
+
+// furthest says how far the runs have got along a suspicion.
+func (a *Answer) furthest() string {
+	passed := slices.IndexFunc(a.Stages, func(s Stage) bool { return s.Runs == 0 })
+	switch passed {
+	case 0:
+		return fmt.Sprintf("none passed stage 1 of %d", len(a.Stages))
+	case -1:
+		passed = len(a.Stages)
+	}
+	return fmt.Sprintf("%d passed stage %d of %d", a.Stages[passed-1].Runs, passed, len(a.Stages))
+}
+
+// otherFailure says how far the first failure of a search had got, which does not break the goal.
+func (a *Answer) otherFailure() string {
+	switch f := a.Failures[0]; {
+	case f.Unknown:
+		return "it is not known how far the run with " + f.Key + " got"
+	case a.Suspicion:
+		return fmt.Sprintf("the run with %s had passed %d of %s", f.Key, f.Stages, plural.Of(len(a.Stages), "stage"))
+	default:
+		return "the run with " + f.Key + " had not reached it"
+	}
+}
+
+// SharedText says what the furthest runs have in common, or is "".
+func (a *Answer) SharedText() string {
+	if len(a.Shared) == 0 {
+		return ""
+	}
+	var list []string
+	for _, t := range a.Shared {
+		list = append(list, fmt.Sprintf("%v (%d %%)", t, 100*t.Runs/a.Runs))
+	}
+	runs := "furthest runs"
+	if a.Furthest == a.Reached && !a.Never {
+		runs = "runs that reached it"
+	}
+	return fmt.Sprintf("all %d %s have, unlike many others: %s", a.Furthest, runs, strings.Join(list, ", "))
+}
+
+// Advice returns what to do about the answer, and the reason. Both are "" if nothing is amiss.
+func (a *Answer) Advice() (remedy, reason string) {
+	blocked := a.Blocked()
+	switch {
+	case a.Answer == verdict.Breaks:
+		return "", ""
+	case a.Answer == verdict.Undecided:
+		return a.decide(), a.undecided()
+	case blocked != nil && a.Suspicion && a.Answer == verdict.NotReached:
+		index := slices.IndexFunc(a.Stages, func(s Stage) bool { return s.Runs == 0 })
+		return blocked.Remedy, fmt.Sprintf("at stage %d, %s, %s", index+1, blocked.Text, blocked.Cause)
+	case blocked != nil && !a.Suspicion:
+		return blocked.Remedy, fmt.Sprintf("at %s, %s", blocked.Text, blocked.Cause)
+	case a.Answer == verdict.NotReached: // only runs that were not counted have reached it
+		return "search longer", "no run that came to its end has reached it"
+	}
+	var flags []string
+	for _, t := range a.Shared {
+		if t.Kind == wire.TraitSetting && 2*a.Furthest < a.Runs {
+			flags = append(flags, "-set", t.String())
+		}
+	}
+	if flags == nil {
+		return "", ""
+	}
+	return "search with " + quote.Shell(flags...), fmt.Sprintf("only %d of %s got so far, and all with these settings", a.Furthest, plural.Of(a.Runs, "run"))
+}
+
+// decide returns the remedy for the commonest reason why the runs that reach a goal do not count.
+func (a *Answer) decide() string {
+	switch e := a.Ends; max(e.Known, e.Excused, e.Dropped, e.Passed) {
+	case e.Passed:
+		return "search longer"
+	case e.Known:
+		return "fix the known failure, or word the goal so that a run can reach it without that"
+	case e.Excused:
+		return "let such runs get through their checks; the account says what was excused or tolerated"
+	}
+	return "let its stages keep fewer values, or forbid a place that ends old attempts"
+}
+
+// Doubt returns why some answers keep a search from passing, and what to change. It is "" if they do not.
+func Doubt(all []Answer) string {
+	open := ordered.Filter(all, func(a Answer) bool { return a.IsOpen() })
+	if len(open) == 0 {
+		return ""
+	}
+	first := &open[0]
+	fate := "was not reached"
+	if first.Answer == verdict.Undecided {
+		fate = "was not checked"
+	}
+	remedy, reason := first.Advice()
+	text := fmt.Sprintf("%s %s: %s (%s)", first.Title(), fate, reason, remedy)
+	var others []string
+	for _, a := range open[1:] {
+		others = append(others, a.Name)
+	}
+	if len(others) > 0 {
+		text += "; also open: " + strings.Join(plural.Some(others, mostNames), ", ")
+	}
+	return quote.Line(text)
+}

@@ -1,0 +1,143 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/counts"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// goals is what a search knows of its goals.
+type goals struct {
+	questions []funnel.Question
+	counts    wire.Funnels
+	counter   *funnel.Counter          // for the runs that no worker counts
+	lastHits  map[uint32]uint64        // by bin: those of the runs that have ended their process
+	again     map[string]*wire.Funnels // by the name of a failure: the counts of a run of its stored input
+	nearest   map[string]*answer.Run   // by the name of a question
+}
+
+func newGoals(c *Config, d *wire.Description) goals {
+	g := goals{lastHits: map[uint32]uint64{}, again: map[string]*wire.Funnels{}, nearest: map[string]*answer.Run{}}
+	if c.Near == nil { // or the user's scenario says what to try
+		g.questions = funnel.Questions(c.Goal, d.Items, d.Annotations, d.Places)
+	}
+	g.counter = funnel.NewCounter(g.questions, d.Items)
+	return g
+}
+
+// countsOf returns the counts of one run that has been requested with Touch, or has ended its process.
+func (g *goals) countsOf(o *wire.Outcome, end funnel.Ending) *wire.Funnels {
+	touched := cmp.Or(o.Touched, &wire.Touched{Bins: o.LastBins})
+	for _, bin := range touched.Bins {
+		g.counter.Hit(bin)
+	}
+	for _, id := range touched.Visited {
+		g.counter.Visit(id)
+	}
+	end.Key, end.Size = o.Key, len(o.Input)
+	g.counter.End(end)
+	return g.counter.Take()
+}
+
+// countForGoals counts a run that no worker has: it has ended its process, or the observer has made it.
+func (s *search) countForGoals(o wire.Outcome) {
+	if len(s.goals.questions) == 0 {
+		return
+	}
+	end := funnel.Ending{Class: verdict.Fail, Keep: func() *wire.Outcome { return &o }}
+	switch {
+	case o.Ending == wire.OK && o.Touched == nil: // a scenario that the harness has refused
+		return
+	case o.Ending == wire.OK:
+		end.Class = o.Touched.Class
+	case s.triage.Class(&o) != "":
+		end.Class = verdict.Known
+	}
+	for _, bin := range o.LastBins {
+		s.goals.lastHits[bin]++
+	}
+	counts.Add(&s.goals.counts, s.goals.countsOf(&o, end))
+}
+
+// traceFailures runs the input of each failure once more, to see which stages it passes. It has been shrunk since the
+// search has counted it, or the search has not made it at all.
+func (s *search) traceFailures(ctx context.Context) error {
+	defer s.triage.Runner.Fresh()
+	for _, f := range s.found {
+		isTooSlow := f.Ending == wire.Hang || f.Ending == wire.Memory
+		if len(s.goals.questions) == 0 || isTooSlow || f.Unconfirmed {
+			continue
+		}
+		o, err := s.triage.Runner.Touch(ctx, f.Input)
+		switch {
+		case ctx.Err() != nil:
+			return nil
+		case errors.Is(err, process.ErrIdle):
+		case err != nil:
+			return err
+		case o.FailsWith(f.Key):
+			s.goals.again[f.Name] = s.goals.countsOf(&o, funnel.Ending{Class: verdict.Fail})
+		}
+	}
+	return nil
+}
+
+// keepNearest writes the best run of each question to the campaign directory.
+func (s *search) keepNearest() error {
+	for _, q := range s.goals.questions {
+		if err := s.Folder.ForgetNearest(q.Name); err != nil {
+			return err
+		}
+		i := slices.IndexFunc(s.goals.counts.Each, func(f wire.Funnel) bool { return f.Name == q.Name && f.Nearest.Run != nil })
+		if i < 0 {
+			continue
+		}
+		best := s.goals.counts.Each[i].Nearest
+		input, depth := best.Run.Input, funnel.Depth(best.Depth)
+		if p := best.Run.Played; p != nil && p.Scenario != "" {
+			input = []byte(p.Scenario)
+		}
+		run := s.triage.NewFailure(*best.Run, engine.Parse(input, s.desc))
+		if q.Suspicion != nil && run.Steps && !s.triage.Kind.Servers && depth.Stages() > 0 { // so that a replay marks them
+			stages := scenario.Stages{Suspicion: q.Suspicion.Name, Passed: depth.Stages(), Of: q.Last.Stages()}
+			run.EditScenario(s.desc, func(c *scenario.Scenario) { c.Stages = stages })
+		}
+		file, err := s.Folder.KeepForGoal(q.Name, run, best.Passes && depth >= q.Last)
+		if err != nil {
+			return err
+		}
+		s.goals.nearest[q.Name] = &answer.Run{File: folder.Relative(s.Folder.Dir, file), Stages: depth.Stages(), Passes: best.Passes}
+	}
+	return nil
+}
+
+// answers returns those of the search so far. The account may be nil.
+func (s *search) answers(account *wire.Account) []answer.Answer {
+	of := answer.Search{
+		Description: s.desc, Questions: s.goals.questions, Counts: s.goals.counts, Nearest: s.goals.nearest, Account: account,
+		Item: func(index int) *cover.Item { return s.cover.OwnItem(index, s.goals.lastHits) },
+	}
+	for _, f := range s.found {
+		of.Found = append(of.Found, answer.Found{
+			Name: f.Name, Keys: []string{f.Key, f.Former}, EndsWorker: repro.Fatal(f.Ending), Again: s.goals.again[f.Name],
+			File: folder.Relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.InputPath())),
+		})
+	}
+	if s.last && len(of.Questions) > 0 {
+		of.Code = &answer.Code{Edges: s.cover.OwnEdges(), Read: s.Source, Lines: s.Lines}
+	}
+	return of.Answers()
+}

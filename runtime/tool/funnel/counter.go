@@ -1,0 +1,248 @@
+//go:build go1.26
+
+package funnel
+
+import (
+	"math"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// A Counter counts runs for some questions. For each run, call Hit and Visit with what it has touched, and then End.
+type Counter struct {
+	tallies []tally
+	marks   []mark             // by bin
+	visited map[ijon.ID]*tally // nil if no question is about visits
+	traits  traits
+	runs    uint64   // since the last call of Take
+	all     []uint64 // those with each trait
+}
+
+// A mark says what a hit of a bin means.
+type mark struct {
+	of     *tally // nil if it means nothing
+	depth  Depth
+	isDrop bool
+}
+
+// A tally has the counts of one question.
+type tally struct {
+	*Question
+	depth      Depth // of the run in hand
+	hasDropped bool  // that run has had no room for an attempt
+
+	due     wire.Funnel // since the last call of Take
+	deepest Depth       // of all runs
+	shared  []uint64    // the due runs of that depth with each trait
+	best    uint64      // the rank of the nearest run
+}
+
+// NewCounter returns a counter for questions about the items of a program.
+func NewCounter(questions []Question, items []ijon.Item) *Counter {
+	c := &Counter{tallies: make([]tally, len(questions))}
+	first := make([]int, len(items)+1) // the number of each item's first bin
+	for k := range items {
+		first[k+1] = first[k] + len(items[k].Bins)
+	}
+	c.marks = make([]mark, first[len(items)])
+	for i := range questions {
+		t := &c.tallies[i]
+		t.Question = &questions[i]
+		for _, k := range t.Items {
+			t.mark(&items[k], c.marks[first[k]:first[k+1]])
+		}
+		for _, id := range t.Visits {
+			if c.visited == nil {
+				c.visited = map[ijon.ID]*tally{}
+			}
+			c.visited[id] = t
+		}
+	}
+	return c
+}
+
+// mark sets the marks of an item's bins.
+func (t *tally) mark(item *ijon.Item, marks []mark) {
+	for k, bin := range item.Bins {
+		if bin.Kind != ijon.Info {
+			marks[k] = mark{of: t, depth: Passing(1)}
+		}
+	}
+	for i, stage := range item.Stages() {
+		for held, miss := range stage.Missed {
+			marks[miss.Bin] = mark{of: t, depth: Passing(i) + Depth(1+held)}
+		}
+		if item.IsSuspicion() {
+			marks[stage.Passed] = mark{of: t, depth: Passing(i + 1)}
+			marks[stage.Dropped] = mark{of: t, isDrop: true}
+		}
+	}
+}
+
+// Hit notes a bin that the run in hand has hit.
+func (c *Counter) Hit(bin uint32) {
+	if int(bin) >= len(c.marks) { // the harness has declared it during a run
+		return
+	}
+	if m := &c.marks[bin]; m.of != nil {
+		m.of.depth = max(m.of.depth, m.depth)
+		m.of.hasDropped = m.of.hasDropped || m.isDrop
+	}
+}
+
+// CountsVisits reports whether calls of Visit matter.
+func (c *Counter) CountsVisits() bool { return c.visited != nil }
+
+// Visit notes an annotation that has left a value or a record in the run in hand.
+func (c *Counter) Visit(id ijon.ID) {
+	if t := c.visited[id]; t != nil {
+		t.depth = Passing(1)
+	}
+}
+
+// An Ending is the rest of what a counter needs to know of a run.
+type Ending struct {
+	Class  verdict.Class // Known also if the run has gone past a known failure
+	Key    string        // of its failure
+	Traits []wire.Trait
+	Size   int                  // in any unit, to prefer short runs
+	Keep   func() *wire.Outcome // returns the run with its input; nil if it is no example
+}
+
+// End counts the run in hand. It reports whether that has got further than any earlier run, or is the first to pass
+// after getting so far. The counts should then be sent before the process can die.
+func (c *Counter) End(e Ending) (isNews bool) {
+	traits := c.traits.number(e.Traits)
+	c.runs++
+	c.all = countEach(c.all, traits)
+	for i := range c.tallies {
+		t := &c.tallies[i]
+		t.countDepth(traits)
+		passes := t.countEnding(&e)
+		isNews = t.keepNearest(&e, passes) || isNews
+		t.depth, t.hasDropped = 0, false
+	}
+	return isNews
+}
+
+func (t *tally) countDepth(traits []int) {
+	t.due.Level(int(t.depth)).Runs++
+	if t.depth > t.deepest {
+		t.deepest, t.shared = t.depth, nil
+	}
+	if t.depth == t.deepest && t.depth > 0 {
+		t.shared = countEach(t.shared, traits)
+	}
+}
+
+// countEnding counts how the run has ended, and reports whether it has passed.
+func (t *tally) countEnding(e *Ending) (passes bool) {
+	if e.Class == verdict.Fail {
+		f := t.due.Failure(e.Key)
+		f.Stages = max(f.Stages, t.depth.Stages())
+		if t.depth >= t.Last {
+			f.Runs++
+		}
+	}
+	ends := &t.due.Ends
+	switch {
+	case t.depth < t.Reach:
+		return e.Class == verdict.Pass
+	case e.Class == verdict.Fail:
+		ends.Failed++
+	case e.Class == verdict.Known:
+		ends.Known++
+	case e.Class == verdict.Untold:
+		ends.Excused++
+	case t.hasDropped && t.IsCheck(): // the attempt that it has dropped might have been complete
+		ends.Dropped++
+	default:
+		ends.Passed++
+		return true
+	}
+	return false
+}
+
+// keepNearest keeps the run if it is the best so far: the deepest, then one that passes, then the shortest.
+func (t *tally) keepNearest(e *Ending, passes bool) (isNews bool) {
+	const sizeBits = 32
+	merit := uint64(t.depth) << 1
+	if passes {
+		merit++
+	}
+	rank := merit<<sizeBits | uint64(math.MaxUint32-uint32(e.Size))
+	if t.depth == 0 || rank <= t.best || e.Keep == nil {
+		return false
+	}
+	isNews = merit > t.best>>sizeBits
+	t.best = rank
+	t.due.Nearest = wire.Nearest{Rank: rank, Depth: int(t.depth), Passes: passes, Run: e.Keep()}
+	return isNews
+}
+
+// Take returns the counts since its last call, or nil if there are none.
+func (c *Counter) Take() *wire.Funnels {
+	if c.runs == 0 || len(c.tallies) == 0 {
+		return nil
+	}
+	due := &wire.Funnels{Runs: c.runs, Traits: c.traits.counts(c.all)}
+	c.runs, c.all = 0, nil
+	for i := range c.tallies {
+		t := &c.tallies[i]
+		if t.shared != nil {
+			t.due.Level(int(t.deepest)).Traits = c.traits.counts(t.shared)
+		}
+		t.due.Name = t.Name
+		due.Each = append(due.Each, t.due)
+		t.due, t.shared = wire.Funnel{}, nil
+	}
+	return due
+}
+
+// traits gives each trait a number, so that a run looks it up once for all questions.
+type traits struct {
+	list    []wire.Trait
+	numbers map[wire.Trait]int
+	ofRun   []int
+}
+
+// number returns the numbers of a run's traits. They are valid until the next call.
+func (t *traits) number(ofRun []wire.Trait) []int {
+	t.ofRun = t.ofRun[:0]
+	for _, trait := range ofRun {
+		n, ok := t.numbers[trait]
+		if !ok {
+			if t.numbers == nil {
+				t.numbers = map[wire.Trait]int{}
+			}
+			n, t.list = len(t.list), append(t.list, trait)
+			t.numbers[trait] = n
+		}
+		t.ofRun = append(t.ofRun, n)
+	}
+	return t.ofRun
+}
+
+// counts names the traits that some runs have had.
+func (t *traits) counts(runs []uint64) (list []wire.TraitCount) {
+	for n, count := range runs {
+		if count > 0 {
+			list = append(list, wire.TraitCount{Trait: t.list[n], Runs: count})
+		}
+	}
+	return list
+}
+
+// countEach adds 1 at each of some indexes, and makes the list long enough for them.
+func countEach(counts []uint64, indexes []int) []uint64 {
+	for _, i := range indexes {
+		if i >= len(counts) {
+			counts = slices.Concat(counts, make([]uint64, i+1-len(counts)))
+		}
+		counts[i]++
+	}
+	return counts
+}

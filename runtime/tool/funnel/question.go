@@ -1,0 +1,139 @@
+//go:build go1.26
+
+package funnel
+
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A Question gets one answer. It is a suspicion, or else all other annotations of a goal.
+type Question struct {
+	Name  string // unique in its search
+	Goal  string
+	Asked bool // its answer is part of the verdict
+
+	Suspicion *ijon.Item // or nil
+	Items     []int      // the indexes of those that it is about
+	Visits    []ijon.ID  // the annotations that it is about, if it has no items
+
+	// A run has reached the question at the depth Reach. Its failure breaks the question at the depth Last. These
+	// differ only for a suspicion that must never be complete.
+	Reach, Last Depth
+}
+
+// A Depth says how far a run has got: which stages it has passed, and then which conditions of the next stage. It is 0
+// if the run has not come to the place of the first stage. Annotations that are no suspicion have one stage.
+type Depth int
+
+const perStage Depth = 1 << 10
+
+// Passing returns the least depth of a run that has passed so many stages.
+func Passing(stages int) Depth { return Depth(stages) * perStage }
+
+// Stages returns the number of stages that a run has passed.
+func (d Depth) Stages() int { return int(d / perStage) }
+
+// Questions returns those of a search for a goal, or without one if that is empty. Places has the places of the stages
+// of each suspicion, by its key.
+func Questions(goal string, items []ijon.Item, annotations []ijon.Annotation, places map[string][]ijon.ID) (all []Question) {
+	if goal == ijon.ChangeGoal || goal == ijon.MutantGoal {
+		return nil
+	}
+	isStage := map[string]bool{} // by the key of an annotation
+	for k := range items {
+		item := &items[k]
+		if !item.IsSuspicion() || goal != "" && item.Goal != goal {
+			continue
+		}
+		q := ofSuspicion(items, k)
+		q.Asked = goal != "" || !item.Rare && !item.Observe
+		all = append(all, q)
+		for _, place := range places[item.Key] {
+			if place >= 0 {
+				isStage[annotations[place].Key] = true
+			}
+		}
+	}
+	if goal == "" {
+		return all
+	}
+	rest := Question{Name: goal, Goal: goal, Asked: true, Reach: Passing(1), Last: Passing(1)}
+	rest.Items = itemsOf(goal, items, func(i *ijon.Item) bool { return !isCheck(i) && !isStage[i.Key] })
+	if len(all) > 0 {
+		rest.Name += "-others"
+	} else if len(rest.Items) == 0 { // beside anything else, these only guide or judge the search
+		rest.Items, rest.Visits = itemsOf(goal, items, isCheck), visitsOf(goal, annotations)
+	}
+	if len(rest.Items)+len(rest.Visits) > 0 {
+		all = append(all, rest)
+	}
+	return all
+}
+
+// Places returns the places of the stages of this program's suspicions, by their keys.
+func Places() map[string][]ijon.ID {
+	places := map[string][]ijon.ID{}
+	for _, s := range (ijon.Run{}).Suspicions() {
+		for i := 0; i < len(s.Stages) && s.Key != ""; i++ {
+			places[s.Key] = append(places[s.Key], s.Stages[i].Place)
+		}
+	}
+	return places
+}
+
+// ofSuspicion returns the question of the item at an index.
+func ofSuspicion(items []ijon.Item, index int) Question {
+	item := &items[index]
+	stages := item.Stages()
+	q := Question{Name: item.Name, Goal: item.Goal, Suspicion: item, Items: []int{index}, Reach: Passing(len(stages)), Last: Passing(len(stages))}
+	isNamesake := func(other ijon.Item) bool {
+		return other.IsSuspicion() && other.Name == item.Name && other.Key != item.Key
+	}
+	if slices.ContainsFunc(items, isNamesake) {
+		q.Name = item.Package + "." + item.Name
+	}
+	switch {
+	case !q.IsCheck():
+	case len(stages) > 1:
+		q.Reach = Passing(1)
+	case len(stages[0].Missed) > 0: // as for always, a run has to evaluate the condition
+		q.Reach = 1
+	default: // as for unreachable, any run shows that it holds
+		q.Reach = 0
+	}
+	return q
+}
+
+// IsCheck reports whether the question is a suspicion that must never be complete.
+func (q *Question) IsCheck() bool {
+	return q.Suspicion != nil && slices.ContainsFunc(q.Suspicion.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
+}
+
+// itemsOf returns the indexes of some items of a goal that have a bin to cover, and are no suspicions.
+func itemsOf(goal string, items []ijon.Item, selects func(*ijon.Item) bool) (indexes []int) {
+	isWanted := func(b ijon.Bin) bool { return b.Kind == ijon.Wanted }
+	for k := range items {
+		if i := &items[k]; i.Goal == goal && !i.IsSuspicion() && slices.ContainsFunc(i.Bins, isWanted) && selects(i) {
+			indexes = append(indexes, k)
+		}
+	}
+	return indexes
+}
+
+func isCheck(i *ijon.Item) bool {
+	verb := ijon.Verb(i.Kind)
+	return verb == ijon.VerbAlways || verb == ijon.VerbAgree || verb == ijon.VerbEventually
+}
+
+// visitsOf returns the annotations of a goal that leave values or records in a run, and have no bins.
+func visitsOf(goal string, annotations []ijon.Annotation) (ids []ijon.ID) {
+	for id, a := range annotations {
+		leavesValues := a.Verb == ijon.VerbSet || a.Verb == ijon.VerbInc || a.Verb == ijon.VerbState
+		if a.Goal == goal && (leavesValues || a.Verb.HasRecord()) {
+			ids = append(ids, ijon.ID(id))
+		}
+	}
+	return ids
+}
