@@ -130,7 +130,7 @@ const DefaultShrink = 2 * time.Minute
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()
 	c.Target.SetMeter(meter.New())
-	d, err := c.Target.DescribeWithout(ctx, c.Timeout, c.Without)
+	d, err := c.Target.DescribeSearch(ctx, c.Timeout, c.Goal, c.Without)
 	if err != nil {
 		return nil, err
 	}

@@ -88,6 +88,8 @@ type Config struct {
 
 	SnapshotMemory int64 `json:",omitempty"` // of a simulated cluster, in bytes; 0 is DefaultSnapshotMemory
 
+	BeforeSearch bool `json:",omitempty"` // in mode describe: a search with this Goal and Without follows
+
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
 	// Masks is the text of the [MasksFile] in UTF-8 and in the current format, or "" if that is what the file has.

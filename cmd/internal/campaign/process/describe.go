@@ -21,14 +21,18 @@ const beginning = 6
 // tries again if the target is killed from outside. The time in which the target waited for
 // a core does not count.
 func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Description, err error) {
-	return t.DescribeWithout(ctx, timeout, "")
+	return t.describe(ctx, timeout, wire.Config{Mode: wire.Describe})
 }
 
-// DescribeWithout is [Describe] for a search without some mutators and rules. A cluster refuses names that it does not
-// know.
-func (t Target) DescribeWithout(ctx context.Context, timeout time.Duration, without string) (d *wire.Description, err error) {
+// DescribeSearch is [Describe] for a search with a goal, and without some mutators and rules. A cluster refuses names that
+// it does not know, also those in the suspicions that the search is to answer.
+func (t Target) DescribeSearch(ctx context.Context, timeout time.Duration, goal, without string) (*wire.Description, error) {
+	return t.describe(ctx, timeout, wire.Config{Mode: wire.Describe, BeforeSearch: true, Goal: goal, Without: without})
+}
+
+func (t Target) describe(ctx context.Context, timeout time.Duration, c wire.Config) (d *wire.Description, err error) {
 	for range MaxIdleDeaths {
-		d, err = t.describeOnce(ctx, timeout, without)
+		d, err = t.describeOnce(ctx, timeout, c)
 		if again, _ := Spill(err); again {
 			continue
 		}
@@ -39,8 +43,8 @@ func (t Target) DescribeWithout(ctx context.Context, timeout time.Duration, with
 	return d, err
 }
 
-func (t Target) describeOnce(ctx context.Context, timeout time.Duration, without string) (*wire.Description, error) {
-	p, err := t.launch(wire.Config{Mode: wire.Describe, Without: without}, Counters{})
+func (t Target) describeOnce(ctx context.Context, timeout time.Duration, c wire.Config) (*wire.Description, error) {
+	p, err := t.launch(c, Counters{})
 	if err != nil {
 		return nil, err
 	}
@@ -58,8 +62,8 @@ func (t Target) describeOnce(ctx context.Context, timeout time.Duration, without
 	return m.Description, err
 }
 
-// refusal matches what package cluster says of a wrong -set or -x without.
-var refusal = regexp.MustCompile(`cluster\.Fuzz: ((?:-set|-x without): .*)`)
+// refusal matches what package cluster says of a wrong -set, -x without or suspicion.
+var refusal = regexp.MustCompile(`cluster\.Fuzz: ((?:-set|-x without|a suspicion): .*)`)
 
 // mistake matches what it says of a wrong harness.
 var mistake = regexp.MustCompile(`\S+\.go:\d+: cluster\.Fuzz: .*(\n {8}.*)*`)

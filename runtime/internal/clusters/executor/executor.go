@@ -102,6 +102,11 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 		inSearch: config.Mode == wire.Search,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
+	if config.BeforeSearch {
+		if err := e.checkSuspicions(config.Goal); err != nil {
+			return nil, err
+		}
+	}
 	if e.host, err = newHost(); err != nil {
 		return nil, err
 	}

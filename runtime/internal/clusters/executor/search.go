@@ -34,9 +34,6 @@ type searcher struct {
 }
 
 func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
-	if err := e.checkSuspicions(config.Goal); err != nil {
-		return nil, err
-	}
 	swept, err := readCrosses(config.Profile)
 	if err != nil {
 		return nil, fmt.Errorf("the sweep so far: %w", err)

@@ -73,7 +73,7 @@ func (e *Executor) checkSuspicions(goal string) (err error) {
 		for _, stage := range s.Stages {
 			for _, place := range append([]ijon.Stage{stage}, stage.Unless...) {
 				if why := v.lacks(&place); why != "" {
-					return fmt.Errorf("%s: seq %s: %s: %s", s.Pos, s.Name, place.Text, why)
+					return fmt.Errorf("a suspicion: %s: seq %s: %s: %s", s.Pos, s.Name, place.Text, why)
 				}
 			}
 		}

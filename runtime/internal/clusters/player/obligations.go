@@ -144,7 +144,7 @@ func (h *Harness) condition() condition {
 // reviewObligations judges those that are open, and sets the timer for the next time.
 func (h *Harness) reviewObligations(at time.Duration) {
 	x, c := h.auditor, h.condition()
-	if h.missesConsequents() {
+	if h.runsRelease() {
 		x.drop(at, func(*obligation) bool { return true })
 	}
 	x.review(at, c)
@@ -184,9 +184,9 @@ func (h *Harness) watchFaults() {
 	}
 }
 
-// missesConsequents reports whether a machine that has annotations in some version runs a release,
-// or did so last. Those are not instrumented.
-func (h *Harness) missesConsequents() bool {
+// runsRelease reports whether a machine that has annotations in some version runs a release, or did so last. Those are
+// not instrumented.
+func (h *Harness) runsRelease() bool {
 	for i := range h.Machines {
 		var annotated, release bool
 		for _, version := range h.Machines[i].Versions {

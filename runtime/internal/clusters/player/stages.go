@@ -25,6 +25,7 @@ type judge struct {
 	passes     [][ijon.MaxStages]int // how often the run has passed each stage
 	violated   map[string]bool       // the checks that have failed as known
 	passed     []passedStage         // for a timeline with annotations
+	metRelease bool                  // a stage was passed while a machine had a version without annotations
 	moment     int32
 
 	matching bool              // it is in ijon.Run.Match
@@ -82,7 +83,7 @@ func (h *Harness) crashed(m int, at time.Duration, lostPower bool) {
 
 // pass matches a passage of a machine, and makes its visits. It answers the machine if that stands still.
 func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
-	h.failNever(m, h.match(m, at, r.passage))
+	violation := h.match(m, at, r.passage)
 	j, fires := passages.judge, false
 	for _, name := range j.stages {
 		v, moment := abi.Visit{Name: monitor.Key(name)}, h.reporter.moment(m)
@@ -93,6 +94,7 @@ func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
 			h.block.Status.OnClients = h.block.Status.OnClients || m == 0 && !spec.Set(h.shared.Trigger.Machines).Has(0)
 		}
 	}
+	h.failNever(m, violation)
 	for _, seen := range j.records {
 		h.visitFor(m, at, seen)
 	}
@@ -127,6 +129,10 @@ func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Adva
 	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
 	j.stages = append(j.stages, name)
 	*passes++
+	j.metRelease = j.metRelease || h.runsRelease()
+	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end ijon.Stage) bool { return end.Place >= 0 }) {
+		cannotDecide("seq " + s.Name + ": a machine has run a release, which does not report the annotation after ! (leave out the versions with @)")
+	}
 	if h.script.Watch.Annotations {
 		j.passed = append(j.passed, passedStage{*p, s, a.Stage, m, at})
 	}
