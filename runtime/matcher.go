@@ -340,6 +340,9 @@ func (Run) Furthest(suspicion int) []int32 {
 	return nil
 }
 
+// EndAttempts ends the attempts of an earlier run. A test may make several runs without [Begin].
+func (Run) EndAttempts() { matcher.clear() }
+
 // clear ends all attempts.
 func (m *matching) clear() {
 	if len(m.tracks) == 0 {

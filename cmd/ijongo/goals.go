@@ -27,6 +27,9 @@ func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal str
 	for _, bin := range saved.Missing {
 		t.Logf("not saved, as no stored run hits it and passes: %s", quote.Line(bin))
 	}
+	if err := write(stdout, report.Shortest(saved.Suspicions)); err != nil {
+		return err
+	}
 	_, err = fmt.Fprintf(stdout, "saved %s of the goal %s in %s with %s: %s\nCommit that directory, and ijongo test replays it.\n",
 		plural.Of(saved.Bins, "bin"), goal, plural.Of(saved.Scenarios, "scenario"), plural.Of(saved.Steps, "step"), near(saved.Dir))
 	return err

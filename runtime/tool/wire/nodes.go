@@ -61,6 +61,11 @@ const FaultyNode = "faulty"
 // StagePassed is the Name of the record that says that a node or a machine has passed a stage of a suspicion.
 const StagePassed = "stage"
 
+// IsStage reports whether a record is about a stage.
+func (r Record) IsStage() bool {
+	return r.Name == StagePassed && (r.Kind == NodeAction || r.Kind == Annotation)
+}
+
 // Stages says how many stages of a suspicion a run has passed. It converts to the type of package scenario.
 type Stages struct {
 	Suspicion  string

@@ -8,16 +8,18 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Seeds is how many a scenario gets while one of its bins is not hit. A change of the code has much the same effect
-// as another seed, so a single miss says little.
-const Seeds = 4
+// clusterSeeds is how many seeds the scenario of a cluster gets while one of its bins is not hit. A change of the code has
+// much the same effect as another seed, so a single miss says little. Nodes get [engine.Kind.Others].
+const clusterSeeds = 4
 
 // A Result is what has come of the scenarios of a goal.
 type Result struct {
@@ -26,6 +28,7 @@ type Result struct {
 	Known                 string    // the pattern of the failures that the scenarios ignore
 	Lost                  []string  // the saved bins that no run has hit
 	Failures              []Failure // at most one of each scenario
+	Suspicions            []Suspicion
 
 	Labels map[string]string `json:"-"` // of the bins that are declared, by their names
 }
@@ -36,6 +39,7 @@ type Failure struct {
 	Seed     uint64
 	Reseeded bool // the file has another seed
 	Key      string
+	Sought   string // if set, the file passes, and the run is one of a search for this suspicion
 }
 
 func (f *Failure) Error() string { return f.Path + " fails: " + f.Key }
@@ -50,7 +54,12 @@ func fails(o wire.Outcome) bool {
 // the timing and may lose a rare bin, but scenarios that miss most of their bins no longer test the goal.
 const DefaultKept = 50
 
-// Kept returns the percentage of the saved bins that are still hit.
+// Hit returns how many of the saved bins are still hit.
+func (r *Result) Hit() int {
+	return r.Bins - len(r.Lost) - len(ordered.Filter(r.Suspicions, func(s Suspicion) bool { return s.IsFixed }))
+}
+
+// Kept returns the percentage of the saved bins that are still hit, or that a fix has made impossible.
 func (r *Result) Kept() float64 { return 100 * float64(r.Bins-len(r.Lost)) / float64(r.Bins) }
 
 // Check replays the scenarios of an index, with other versions of some dependencies.
@@ -74,8 +83,13 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{Result: Result{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known}, runner: runner, bins: binsOf(d), hit: map[string]bool{}}
-	for round := range uint64(Seeds) {
+	c := &checker{Result: Result{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known}, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
+	c.follow(runner.Harness(d), x, files)
+	seeds := c.kind.Others
+	if c.kind.Costly {
+		seeds = clusterSeeds
+	}
+	for round := range uint64(seeds) {
 		for i, f := range files {
 			if round > 0 && !c.worthAnotherSeed(f, x.Scenarios[i].Bins) {
 				continue
@@ -83,6 +97,11 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 			if err := c.play(ctx, f, f.Seed+round); err != nil {
 				return nil, err
 			}
+		}
+	}
+	for _, s := range c.followed {
+		if err := c.judge(ctx, s); err != nil {
+			return nil, err
 		}
 	}
 	c.count(x)
@@ -110,6 +129,9 @@ type checker struct {
 	runner *process.Runner
 	bins   binList
 	hit    map[string]bool
+	kind   engine.Kind
+
+	followed []*followed
 }
 
 // worthAnotherSeed reports whether a scenario lacks one of its bins, and has not failed. One with an outage gets no
@@ -136,8 +158,19 @@ func (c *checker) play(ctx context.Context, f *judge.Scenario, seed uint64) erro
 		return fmt.Errorf("%w\nto replace it, search again and run ijongo cmin -goal",
 			f.Errorf(rules.PosOf(s, o.Played.Refused), "%s: %s", rules.NoLongerApplies, o.Played.Refused.Text))
 	}
-	maps.Copy(c.hit, c.bins.hitBy(o))
+	c.note(o)
 	return nil
+}
+
+// note adds the bins of a run.
+func (c *checker) note(o wire.Outcome) {
+	hit := c.bins.hitBy(o)
+	maps.Copy(c.hit, hit)
+	for _, s := range c.followed {
+		if len(hit) > 0 {
+			s.Note(o)
+		}
+	}
 }
 
 // count compares the bins that were hit with those of the index. One that the code no longer declares is lost too,

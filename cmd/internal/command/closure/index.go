@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
@@ -98,8 +99,35 @@ func (x *index) check() error {
 	return nil
 }
 
-// binName names a bin as the step of a scenario does.
-func binName(item *ijon.Item, bin *ijon.Bin) string { return item.Title() + " = " + bin.Name }
+// lastStage names the last bin of a suspicion, which stays the last if the user adds a stage before it.
+const lastStage = "last stage"
+
+// binName names the bin at an index as the step of a scenario does. A stage has no wording in its name.
+func binName(item *ijon.Item, bin int) string {
+	name := item.Bins[bin].Name
+	if item.IsSuspicion() {
+		all := item.Stages()
+		if i := slices.IndexFunc(all, func(s ijon.StageBins) bool { return s.Passed == bin }); i == len(all)-1 {
+			name = lastStage
+		} else if i >= 0 {
+			name = fmt.Sprint("stage ", i+1)
+		}
+	}
+	return item.Title() + " = " + name
+}
+
+// stageNames returns the names of the bins that count the passages of a suspicion's stages.
+func stageNames(item *ijon.Item) (names []string) {
+	for _, stage := range item.Stages() {
+		names = append(names, binName(item, stage.Passed))
+	}
+	return names
+}
+
+// isNever reports whether a suspicion must never be complete.
+func isNever(item *ijon.Item) bool {
+	return slices.ContainsFunc(item.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
+}
 
 // A binList has the name of each bin of a program, by its number.
 type binList []string
@@ -107,7 +135,7 @@ type binList []string
 func binsOf(d *wire.Description) (all binList) {
 	for i := range d.Items {
 		for k := range d.Items[i].Bins {
-			all = append(all, binName(&d.Items[i], &d.Items[i].Bins[k]))
+			all = append(all, binName(&d.Items[i], k))
 		}
 	}
 	return all
@@ -117,17 +145,19 @@ func binsOf(d *wire.Description) (all binList) {
 func labelsOf(d *wire.Description) map[string]string {
 	labels := map[string]string{}
 	for _, item := range cover.Items(d.Items) {
-		for _, bin := range item.Bins {
-			labels[binName((*ijon.Item)(item), &bin)] = item.FullLabel(&bin)
+		for k, bin := range item.Bins {
+			labels[binName((*ijon.Item)(item), k)] = item.FullLabel(&bin)
 		}
 	}
 	return labels
 }
 
-// hitBy returns the bins that a run has hit. A run that has failed or was refused has none.
+// hitBy returns the bins that a run has hit. A run that has failed or was refused has none, and nor has a run of nodes
+// whose checks were excused or undecided.
 func (all binList) hitBy(o wire.Outcome) map[string]bool {
 	hit := map[string]bool{}
-	if o.Ending == wire.OK && o.Touched != nil {
+	isUnjudged := !engine.OfRun(o).Servers && o.Played != nil && o.Played.Workloads != nil
+	if o.Ending == wire.OK && o.Touched != nil && !isUnjudged {
 		for _, bin := range o.Touched.Bins {
 			hit[all[bin]] = true
 		}

@@ -3,13 +3,17 @@ package closure
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
@@ -28,7 +32,15 @@ import (
 type Saved struct {
 	Dir                    string
 	Scenarios, Steps, Bins int
+	Suspicions             []Shortest
 	Missing                []string // bins that were hit or saved before, and that no passing run hits now
+}
+
+// A Shortest is the saved scenario of a suspicion.
+type Shortest struct {
+	wire.Stages
+	Path  string
+	Steps []scenario.Step
 }
 
 // A candidate is a scenario and its run.
@@ -41,9 +53,11 @@ type candidate struct {
 type saver struct {
 	*target.Target
 	desc   *wire.Description
+	kind   engine.Kind
 	runner *process.Runner
 	bins   binList
 
+	suspicions []*ijon.Item    // of the goal
 	wanted     []string        // the bins of the goal
 	missing    map[string]bool // those that were hit or saved before, and that no candidate hits
 	candidates []*candidate
@@ -57,11 +71,11 @@ func Save(ctx context.Context, t *target.Target, r *process.Runner, goal string)
 	if err != nil {
 		return nil, err
 	}
-	if !engine.Of(d).Edits {
-		return nil, fmt.Errorf("%s is no simulated cluster, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
+	if !engine.Of(d).Scenarios {
+		return nil, fmt.Errorf("%s is neither a cluster nor a harness of nodes, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
 	}
-	s := &saver{Target: t, desc: d, runner: r, bins: binsOf(d), missing: map[string]bool{}}
-	if s.wanted, err = wantedBins(d, goal); err != nil {
+	s := &saver{Target: t, desc: d, kind: engine.Of(d), runner: r, bins: binsOf(d), missing: map[string]bool{}}
+	if err := s.want(goal); err != nil {
 		return nil, err
 	}
 	dir := Dir(t.Package.Dir, t.Name, goal)
@@ -69,37 +83,58 @@ func Save(ctx context.Context, t *target.Target, r *process.Runner, goal string)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.collect(ctx, old); err != nil {
+	if err := s.collect(ctx, goal, old); err != nil {
 		return nil, err
 	}
+	s.wantFurthest()
 	chosen, err := s.choose(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if len(chosen) == 0 {
-		return nil, fmt.Errorf("no run that passes has hit a bin of the goal (search with ijongo fuzz -goal %s, and fix its failures or name them with -known)", goal)
+		return nil, fmt.Errorf("no run that passes has reached the goal (search with ijongo fuzz -goal %s; if its runs fail, commit their scenario instead, or name the failure with -known)", goal)
 	}
 	return s.write(dir, goal, chosen, old)
 }
 
-// wantedBins returns those of a goal.
-func wantedBins(d *wire.Description, goal string) ([]string, error) {
+// want finds the bins and the suspicions of a goal.
+func (s *saver) want(goal string) error {
 	of := map[string][]string{}
-	for _, item := range d.Items {
-		for _, bin := range item.Bins {
-			if bin.Kind == ijon.Wanted && item.Goal != "" {
-				of[item.Goal] = append(of[item.Goal], binName(&item, &bin))
+	for _, item := range s.desc.Items {
+		if item.IsSuspicion() && item.Goal == goal {
+			s.suspicions = append(s.suspicions, &item)
+		}
+		for k, bin := range item.Bins {
+			name := binName(&item, k)
+			isEarlyStage := item.IsSuspicion() && !isNever(&item) && !strings.HasSuffix(name, lastStage)
+			if bin.Kind == ijon.Wanted && item.Goal != "" && !isEarlyStage {
+				of[item.Goal] = append(of[item.Goal], name)
 			}
 		}
 	}
 	switch {
+	case of[goal] == nil && s.suspicions != nil:
+		return errors.New("its only stage must never be passed, so there is no run to keep")
 	case len(of) == 0:
-		return nil, fmt.Errorf("no goal has bins (give a covergroup or a cover the clause: goal %s)", goal)
+		return fmt.Errorf("no goal has bins (write a suspicion, or give a covergroup or a cover the clause: goal %s)", goal)
 	case of[goal] == nil:
-		return nil, fmt.Errorf("no covergroup or cover has this goal (there are %s)", strings.Join(slices.Sorted(maps.Keys(of)), ", "))
+		return fmt.Errorf("no suspicion, covergroup or cover has this goal (there are %s)", strings.Join(slices.Sorted(maps.Keys(of)), ", "))
 	}
 	slices.Sort(of[goal])
-	return slices.Compact(of[goal]), nil
+	s.wanted = slices.Compact(of[goal])
+	return nil
+}
+
+// wantFurthest drops the stages of each suspicion that come before the furthest that a candidate has passed.
+func (s *saver) wantFurthest() {
+	for _, item := range s.suspicions {
+		names := stageNames(item)
+		for i := 1; i < len(names); i++ {
+			if slices.ContainsFunc(s.candidates, func(c *candidate) bool { return c.hit[names[i]] }) && isNever(item) {
+				s.wanted = slices.DeleteFunc(s.wanted, func(bin string) bool { return bin == names[i-1] })
+			}
+		}
+	}
 }
 
 // expect notes a bin that some run has hit, and reports whether it is one of the goal.
@@ -138,8 +173,8 @@ func (s *saver) firstInputs() (files []string, err error) {
 			return nil, err
 		}
 		for _, item := range p.Items {
-			for _, bin := range item.Bins {
-				if bin.Hits > 0 && s.expect(binName((*ijon.Item)(item), &bin)) && bin.First != "" {
+			for k, bin := range item.Bins {
+				if bin.Hits > 0 && s.expect(binName((*ijon.Item)(item), k)) && bin.First != "" {
 					files = append(files, filepath.Join(home, cover.InputsDir, filepath.Base(bin.First)))
 				}
 			}
@@ -149,13 +184,31 @@ func (s *saver) firstInputs() (files []string, err error) {
 	return slices.Compact(files), nil
 }
 
+// passedRuns returns the files of the passing runs that the searches have kept for a goal and its suspicions.
+func (s *saver) passedRuns(goal string) ([]string, error) {
+	files, err := folder.PassedRuns(s.Dir, goal)
+	for _, item := range s.suspicions {
+		if err == nil && item.Name != goal {
+			var more []string
+			more, err = folder.PassedRuns(s.Dir, item.Name)
+			files = append(files, more...)
+		}
+	}
+	return files, err
+}
+
 // collect finds the candidates. The first run that has hit a bin may have failed later, but the corpus has a
 // scenario that ends at the bin. The bins of a file that is gone stay missing.
-func (s *saver) collect(ctx context.Context, saved []string) error {
+func (s *saver) collect(ctx context.Context, goal string, saved []string) error {
 	firsts, err := s.firstInputs()
 	if err != nil {
 		return err
 	}
+	passed, err := s.passedRuns(goal)
+	if err != nil {
+		return err
+	}
+	firsts = append(firsts, passed...)
 	s.Logf("replaying and shortening %s", plural.Of(len(saved)+len(firsts), "run"))
 	for _, path := range saved {
 		if err := wholefile.IgnoreMissing(s.addSaved(ctx, path)); err != nil {
@@ -170,7 +223,7 @@ func (s *saver) collect(ctx context.Context, saved []string) error {
 	entries, err := corpus.AllFiles(s.Dir)
 	for _, f := range corpus.Live(entries) {
 		if err == nil && len(s.missing) > 0 {
-			err = s.consider(ctx, f.Path, s.endsAtMissing)
+			err = s.consider(ctx, f.Path, s.mayHitMissing)
 		}
 	}
 	return err
@@ -189,13 +242,24 @@ func (s *saver) addSaved(ctx context.Context, path string) error {
 	return err
 }
 
-func (s *saver) endsAtMissing(parsed *scenario.Scenario) bool {
+// mayHitMissing reports whether an entry of the corpus is worth a run.
+func (s *saver) mayHitMissing(parsed *scenario.Scenario) bool {
+	if !s.kind.Costly {
+		return true
+	}
 	if parsed == nil || len(parsed.Steps) == 0 {
 		return false
 	}
 	t := parsed.Steps[len(parsed.Steps)-1].When
-	return t != nil && slices.ContainsFunc(slices.Collect(maps.Keys(s.missing)), func(bin string) bool { return strings.HasPrefix(bin, t.Name+" = "+t.Value) })
+	if t == nil {
+		return false
+	}
+	name := stageNumber.ReplaceAllString(t.Name, "")
+	return slices.ContainsFunc(slices.Collect(maps.Keys(s.missing)), func(bin string) bool { return strings.HasPrefix(bin, name+" = "+t.Value) })
 }
+
+// stageNumber matches the end of a cluster's trigger at a stage, as in "votesTwice/2".
+var stageNumber = regexp.MustCompile(`/[0-9]+$`)
 
 // consider makes a candidate of the input in a file, if its scenario suits. That is nil for bytes.
 func (s *saver) consider(ctx context.Context, path string, suits func(*scenario.Scenario) bool) error {
@@ -240,11 +304,12 @@ func (s *saver) choose(ctx context.Context) (chosen []*candidate, err error) {
 	for _, pick := range cover.Rank(sets) {
 		chosen = append(chosen, s.candidates[pick.Set])
 	}
+	limit := shrinkTime / time.Duration(max(len(chosen), 1))
 	for i := len(chosen) - 1; i >= 0 && err == nil; i-- {
 		if own := s.onlyIn(chosen[i], slices.Concat(chosen[:i], chosen[i+1:])); len(own) == 0 {
 			chosen = slices.Delete(chosen, i, i+1)
 		} else {
-			chosen[i], err = s.shorten(ctx, chosen[i], own)
+			chosen[i], err = s.shorten(ctx, chosen[i], own, limit)
 		}
 	}
 	return chosen, err
@@ -255,26 +320,6 @@ func (s *saver) onlyIn(c *candidate, others []*candidate) []string {
 	return ordered.Filter(s.wanted, func(bin string) bool {
 		return c.hit[bin] && !slices.ContainsFunc(others, func(other *candidate) bool { return other.hit[bin] })
 	})
-}
-
-// shorten bisects a candidate for about the fewest first steps that hit some bins. Removing an earlier step would
-// change all that follows it.
-func (s *saver) shorten(ctx context.Context, c *candidate, bins []string) (*candidate, error) {
-	const precision = 8 // one part in so many
-	for tooFew := 0; len(c.Steps)-tooFew > max(1, len(c.Steps)/precision); {
-		prefix := c.Clone()
-		prefix.Steps = prefix.Steps[:(tooFew+len(c.Steps))/2]
-		shorter, err := s.play(ctx, prefix)
-		switch {
-		case err != nil:
-			return nil, err
-		case slices.ContainsFunc(bins, func(bin string) bool { return !shorter.hit[bin] }):
-			tooFew = len(prefix.Steps)
-		default:
-			c = shorter
-		}
-	}
-	return c, nil
 }
 
 // write replaces the old files. A scenario is named by its text and the index comes after all of them, so an
@@ -289,8 +334,16 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 		if s.Info.Timeout > process.DefaultTimeout {
 			c.Limit = s.Info.Timeout
 		}
+		bins := s.onlyIn(c, chosen[:i])
+		stages := s.stagesAmong(bins)
+		if c.Stages = (scenario.Stages{}); len(stages) > 0 && !s.kind.Servers { // the line is only for nodes
+			c.Stages = scenario.Stages(stages[0])
+		}
 		text := c.Format()
-		e := entry{File: fileName(text), Bins: s.onlyIn(c, chosen[:i])}
+		e := entry{File: fileName(text), Bins: bins}
+		for _, passed := range stages {
+			saved.Suspicions = append(saved.Suspicions, Shortest{passed, filepath.Join(dir, e.File), c.Steps})
+		}
 		if err := wholefile.Write(filepath.Join(dir, e.File), text, 0o644); err != nil {
 			return nil, err
 		}
@@ -305,6 +358,17 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 		err = removeUnedited(old[i])
 	}
 	return saved, err
+}
+
+// stagesAmong returns the stages of suspicions that are among some bins.
+func (s *saver) stagesAmong(bins []string) (all []wire.Stages) {
+	for _, item := range s.suspicions {
+		names := stageNames(item)
+		if i := slices.IndexFunc(names, func(name string) bool { return slices.Contains(bins, name) }); i >= 0 {
+			all = append(all, wire.Stages{Suspicion: item.Name, Passed: i + 1, Of: len(names)})
+		}
+	}
+	return all
 }
 
 func fileName(text []byte) string { return corpus.Name(text)[:8] + judge.ScenarioExt }

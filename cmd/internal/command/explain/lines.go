@@ -31,6 +31,7 @@ const (
 	failureRank rank = iota // the violation, or the beginning of a panic
 	stepRank                // a step that the failure needs
 	causeRank               // its cause, its main suspect, or the end of a value
+	stageRank               // a stage of a suspicion
 	accusedRank             // an operation that the failure names, or a goroutine that waits for a lock
 	diskRank                // what a power cut has lost
 	sharedRank              // what failing runs share, or what a value went through
@@ -147,6 +148,8 @@ func (r *Report) rankRecords(lines []Line) {
 			l.rank, l.At = failureRank, l.At+printLag+1
 		case l.Kind == wire.Unlabeled && (i == 0 || lines[i-1].Kind != wire.Unlabeled):
 			l.rank = failureRank
+		case l.IsStage():
+			l.rank = stageRank
 		case l.Kind == wire.Injected && r.Needed(l.Step):
 			l.rank = stepRank
 		case l.Kind == wire.Injected:

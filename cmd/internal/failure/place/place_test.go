@@ -158,3 +158,26 @@ func TestUnlocks(t *testing.T) {
 		}
 	}
 }
+
+func TestLostStages(t *testing.T) {
+	suspicion := ijon.Item{Kind: "seq", Name: "twice", Bins: []ijon.Bin{{Name: "1/3 a"}, {Name: "2/3 b"}, {Name: "3/3 c"}}}
+	for _, test := range []struct {
+		trigger, code string
+		isFixed       bool
+	}{
+		{"twice/3", "state twice/1 x; state twice/2 x", true},
+		{"twice/3", "state twice/1 x; state near(twice/2) 1", true},
+		{"twice/2", "state twice/1 x; state near(twice/2) 1", true},
+		{"twice/3", "state twice/1 x", false},
+		{"twice/1", "state near(twice/1) 1", false},
+		{"twice/2", "state twice/1 x; state twice/2 x; acts", false},
+		{"twice/4", "state twice/1 x; state twice/2 x", false},
+		{"other/3", "state twice/1 x; state twice/2 x", false},
+	} {
+		v := surveyOf(t, "when "+test.trigger, test.code)
+		v.harness.Items = append(v.harness.Items, suspicion)
+		if got := v.Follow().Needless; got != test.isFixed {
+			t.Errorf("%s with %s: needless is %v", test.trigger, test.code, got)
+		}
+	}
+}

@@ -2,7 +2,9 @@ package place
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/ordered"
@@ -28,6 +30,9 @@ func (v *Survey) followState() clusters.Fate {
 	if len(visits) > 0 {
 		return v.followVisited(visits)
 	}
+	if v.isLostStage() {
+		return violationIsGone()
+	}
 	for _, a := range v.harness.Annotations {
 		if a.StateName() == state {
 			return v.followUnvisited(a)
@@ -41,8 +46,8 @@ func (v *Survey) followState() clusters.Fate {
 	return v.followRenamed()
 }
 
-// violationIsGone returns the result for a step that waits for code that must be unreachable. A correct program never
-// gets there, so the step is left out.
+// violationIsGone returns the result for a step that waits for code that must be unreachable, or for a stage that a
+// fix has made impossible. A correct program never gets there, so the step is left out.
 func violationIsGone() clusters.Fate { return clusters.Fate{Needless: true, Removed: true} }
 
 // followVisited follows an annotation that the run has visited, although the trigger has not come.
@@ -65,6 +70,26 @@ func (v *Survey) awaits(state string) bool {
 func (v *Survey) isViolation() bool {
 	check, _, _ := strings.Cut(v.scenario.Expect, ", ")
 	return check == string(ijon.VerbUnreachable)+" "+v.trigger.Name
+}
+
+// isLostStage reports whether the trigger is a stage such as "votesTwice/3", which a fix may have made impossible. The
+// run has to pass the first stages of that suspicion, and to miss the next one narrowly unless that is the last.
+func (v *Survey) isLostStage() bool {
+	name, number, _ := strings.Cut(v.trigger.Name, "/")
+	awaited, err := strconv.Atoi(number)
+	i := slices.IndexFunc(v.harness.Items, func(item ijon.Item) bool { return item.IsSuspicion() && item.Name == name })
+	if err != nil || i < 0 {
+		return false
+	}
+	isVisited := func(format string, stage int) bool {
+		state := fmt.Sprintf(format, name, stage)
+		return slices.ContainsFunc(v.records, func(r wire.Record) bool { return r.Name == state })
+	}
+	lost, last := 1, len(v.harness.Items[i].Stages())
+	for isVisited("%s/%d", lost) {
+		lost++
+	}
+	return 1 < lost && lost <= awaited && awaited <= last && (lost == last || isVisited("near(%s/%d)", lost))
 }
 
 // followUnvisited follows an annotation that the program has, and that the run has not visited.

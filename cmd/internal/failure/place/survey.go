@@ -18,8 +18,9 @@ type Survey struct {
 	step     int
 	trigger  scenario.Trigger
 
-	visited   visit.Cue // the places that the run has visited
-	calls     []call    // the disk calls among these places
+	visited   visit.Cue     // the places that the run has visited
+	records   []wire.Record // of the whole run
+	calls     []call        // the disk calls among these places
 	harness   *wire.Description
 	program   outline.Program // the outline, which lists the functions of the source with their calls and sites
 	functions []*function
@@ -38,7 +39,7 @@ type function struct {
 func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Description, p outline.Program) *Survey {
 	v := &Survey{
 		scenario: s, step: step, trigger: *s.Steps[step].When,
-		visited: visit.CueOf(s, step, o.Played), harness: d, program: p, byBase: map[string][]*function{},
+		visited: visit.CueOf(s, step, o.Played), records: o.Played.Records, harness: d, program: p, byBase: map[string][]*function{},
 	}
 	for _, r := range v.visited.Calls() {
 		v.calls = append(v.calls, call{r, namesOf(r.Text)})

@@ -18,6 +18,7 @@ type Progress struct {
 	*ijon.Item
 	harness repro.Harness
 	stages  []ijon.StageBins
+	first   int // the number of the item's first bin, which a description leaves out
 
 	hit      map[int]bool    // by the index of the item's bin
 	edges    map[uint32]bool // that the runs have taken
@@ -26,10 +27,12 @@ type Progress struct {
 
 // Of returns the progress of no runs along the suspicion with a name, or nil if the harness has none.
 func Of(h repro.Harness, name string) *Progress {
+	first := 0
 	for i := range h.Items {
 		if item := &h.Items[i]; item.IsSuspicion() && item.Name == name {
-			return &Progress{Item: item, harness: h.Touching(), stages: item.Stages(), hit: map[int]bool{}, edges: map[uint32]bool{}}
+			return &Progress{Item: item, harness: h.Touching(), stages: item.Stages(), first: first, hit: map[int]bool{}, edges: map[uint32]bool{}}
 		}
+		first += len(h.Items[i].Bins)
 	}
 	return nil
 }
@@ -40,7 +43,7 @@ func (p *Progress) Note(o wire.Outcome) {
 		return
 	}
 	for _, bin := range o.Touched.Bins {
-		p.hit[int(bin)-p.First] = true
+		p.hit[int(bin)-p.first] = true
 	}
 	for _, edge := range o.Touched.Edges {
 		p.edges[edge] = true
@@ -59,7 +62,7 @@ func (p *Progress) Passed() (n int) {
 func (p *Progress) IsComplete() bool { return p.Passed() == len(p.stages) }
 
 func (p *Progress) isCompleteIn(o wire.Outcome) bool {
-	last := p.First + p.stages[len(p.stages)-1].Passed
+	last := p.first + p.stages[len(p.stages)-1].Passed
 	return o.Touched != nil && slices.Contains(o.Touched.Bins, uint32(last))
 }
 

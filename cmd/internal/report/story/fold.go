@@ -117,7 +117,7 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 			starts = append(starts, i)
 		}
 	}
-	height = max(height, historyFolds(lines, starts)+height/3) // the steps need room too
+	height = max(height, historyFolds(lines, starts)+max(height/3, 1)) // the steps need room too
 	if hasLimit && len(starts) >= height {
 		// There are too many folds. Keep the height-1 boundaries that would cost most to remove.
 		firstRecent := lines[len(lines)-1].Event - height*4/3 // a few more events are recent than would fit

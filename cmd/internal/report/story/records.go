@@ -65,7 +65,7 @@ func (r *reader) machinesOf(rec wire.Record) []string {
 	if rec.Kind == wire.LoggedLine && !r.typed {
 		return machinesIn(wire.Lines(rec.Text)[0])
 	}
-	if _, drawn := rowKinds[rec.Kind]; drawn {
+	if _, drawn := rowKinds[rec.Kind]; drawn || rec.IsStage() {
 		return []string{rec.Machine, rec.To, subject(rec)}
 	}
 	return nil
@@ -106,6 +106,9 @@ func (r *reader) record(rec wire.Record) {
 	switch {
 	case r.ofNodes && rec.Name == wire.RemarkWaiters && !r.all: // reports list these
 		return
+	case rec.IsStage():
+		r.addRecord(Act, rec, lines[0])
+		r.markStage()
 	case rec.Kind == wire.LoggedLine && r.typed:
 		r.add(Log, noMachine, r.asLog(strings.TrimSpace(lines[0])))
 	case rec.Kind == wire.Printed && rec.Machine != clients:
@@ -159,9 +162,6 @@ func (r *reader) addRecord(kind Kind, rec wire.Record, text string) {
 	row.triggers = rec.Kind == wire.TriggerReached
 	row.id = rec.ID
 	row.after = rec.After
-	if rec.Kind == wire.NodeAction && rec.Name == wire.StagePassed {
-		r.markStage()
-	}
 	if rec.Rival != 0 {
 		r.markHistories(rec.Rival, rec.After)
 	}

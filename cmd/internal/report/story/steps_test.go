@@ -3,6 +3,8 @@ package story
 import (
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // TestDiagramOfSteps draws a failure of nodes that was stored as text.
@@ -37,6 +39,42 @@ violated: all nodes decide the same: no`
 	} {
 		if got := "\n" + ofText(strings.Split(timeline, "\n")).Diagram(height, numbered); got != want {
 			t.Errorf("in %d lines:%s", height, got)
+		}
+	}
+}
+
+// However little room a diagram has, it shows each stage with the messages that have led to it, and cuts no trigger.
+func TestStagesAndTriggersAreWhole(t *testing.T) {
+	const trigger = "when unlock in v4.(*handlerNotifier).EnqueueConnectionState on b, 2nd time:"
+	stage := "passes stage 2 of 3 of votesTwice: " + strings.Repeat("long ", 30) + "end"
+	var records []wire.Record
+	arrives := func(text string, after int) (id int) {
+		id = len(records) + 1
+		records = append(records, wire.Record{Kind: wire.MessageArrived, Machine: "a", To: "b", Text: text, ID: id, After: after})
+		return id
+	}
+	beats := func() {
+		for range 20 {
+			arrives("Beat 0", 0)
+		}
+	}
+	records = append(records, wire.Record{Kind: wire.StepCue, Text: trigger})
+	beats()
+	first := arrives("Beat 1", 0)
+	beats()
+	second := arrives("Beat 2", first)
+	records = append(records, wire.Record{Kind: wire.NodeAction, Name: wire.StagePassed, Machine: "b", Text: stage, After: second})
+	beats()
+	for step := 1; step < 4; step++ {
+		records = append(records, wire.Record{Kind: wire.StepCue, Step: step, Text: trigger})
+		beats()
+	}
+	for _, height := range []int{1, 4, 12, 0} {
+		drawn := Of(records, nil).Diagram(height, numbered)
+		text := strings.Join(strings.Fields(strings.NewReplacer("│", "", "○", "").Replace(drawn)), " ")
+		isWhole := strings.Contains(text, "Beat 1") && strings.Contains(text, "Beat 2") && strings.Contains(text, stage)
+		if !isWhole || strings.Count(text, trigger) < 4 {
+			t.Errorf("in %d lines:\n%s", height, drawn)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func (s *Story) Brief(first, last int) *Story {
 		if row.Event != event {
 			event, at = row.Event, i
 		}
-		matters := row.Kind == Note && row.again == 0 || row.vital
+		matters := row.Kind == Note && row.again == 0 || row.vital || row.staged
 		if row.Kind == Log {
 			like := number.ReplaceAllString(row.Text, "N")
 			matters = !printed[like]

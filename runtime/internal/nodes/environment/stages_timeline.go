@@ -3,8 +3,6 @@
 package environment
 
 import (
-	"slices"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -35,16 +33,13 @@ func (w *World) noteStage(a ijon.Advance, p ijon.Passage, node int) {
 // traceStages adds the records of the stages, at the end of the run.
 func (w *World) traceStages() {
 	for _, a := range narrate.Attempts(w.Sought) {
-		for stage, moment := range a.Moments {
-			i := slices.IndexFunc(w.history.stages, func(s passedStage) bool {
-				return s.suspicion == a.Suspicion && s.stage == stage && s.Moment == moment
-			})
-			if i < 0 { // an earlier run has passed it, and its caller has not cleared the attempts
-				continue
+		next := 0 // an event of several nodes may pass a stage twice at one moment
+		for _, s := range w.history.stages {
+			if next < len(a.Moments) && s.suspicion == a.Suspicion && s.stage == next && s.Moment == a.Moments[next] {
+				s.record.Text = a.Mark(next, &s.Passage)
+				s.add(s.record)
+				next++
 			}
-			s := &w.history.stages[i]
-			s.record.Text = a.Mark(stage, &s.Passage)
-			s.add(s.record)
 		}
 	}
 }

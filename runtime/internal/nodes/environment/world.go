@@ -251,6 +251,7 @@ func (w *World) reset() {
 	w.Ledger.reset()
 	w.Trail.reset(&w.Experiment)
 	w.history = history{}
+	ijon.Run{}.EndAttempts()
 	w.network.reset(w.spec.Nodes)
 	w.log.reset()
 	clear(w.keys)
