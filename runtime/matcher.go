@@ -40,6 +40,7 @@ type step struct {
 type attempt struct {
 	kept    [MaxKept]uint64
 	moments [MaxStages]int32 // at which it has passed each stage so far
+	renewed int32            // the latest moment at which it, or one with the same values, has passed the previous stage
 }
 
 // A use is a stage that names a place, itself or in Unless.
@@ -139,12 +140,14 @@ func (Run) Seek(goal string) {
 }
 
 // Match takes all attempts further that wait for a passage, and counts their bins. It calls advanced, unless that is nil,
-// for each stage with progress. The violation is nil unless a suspicion is complete that must never be.
+// for each stage with progress. The violation is nil unless a suspicion is complete that must never be. Of
+// several it is the first that is not known; see [Run.OnViolation].
 func (Run) Match(p *Passage, advanced func(Advance)) (violation *Violation) {
 	for _, u := range matcher.uses[worldPlaces+int(p.Place)] {
 		s := &u.steps[u.stage]
 		switch {
 		case len(s.waiting) == 0:
+		case u.Never && !on && u.stage == len(u.steps)-1: // as for Agree, ordinary tests may have several clusters
 		case u.unless != isStage:
 			u.end(p)
 		default:
@@ -152,7 +155,8 @@ func (Run) Match(p *Passage, advanced func(Advance)) (violation *Violation) {
 			if isNews && advanced != nil {
 				advanced(a)
 			}
-			if isComplete := isNews && a.Distance == 0 && u.stage == len(u.steps)-1; isComplete && u.Never {
+			isComplete := isNews && a.Distance == 0 && u.stage == len(u.steps)-1
+			if isComplete && u.Never && (violation == nil || passing != nil && passing(violation)) {
 				violation = u.violation()
 			}
 		}
@@ -238,7 +242,7 @@ func (s *Stage) test(p *Passage, kept *[MaxKept]uint64, guard int) (held int, ma
 // the stage's max or min.
 func (u use) pass(from *attempt, p *Passage) (rank uint64) {
 	s := &u.steps[u.stage]
-	next := attempt{moments: from.moments}
+	next := attempt{moments: from.moments, renewed: p.Moment}
 	next.moments[u.stage] = p.Moment
 	for i := range s.Keep {
 		next.kept[i] = s.Keep[i].value(p, &from.kept)
@@ -255,6 +259,7 @@ func (u use) pass(from *attempt, p *Passage) (rank uint64) {
 	waiting := &u.steps[u.stage+1].waiting
 	for i := len(*waiting) - 1; i >= 0; i-- { // an equal one is most likely among the latest
 		if (*waiting)[i].kept == next.kept {
+			(*waiting)[i].renewed = p.Moment
 			return rank
 		}
 	}
@@ -295,7 +300,11 @@ func (u use) end(p *Passage) {
 	before := len(s.waiting)
 	for i := before - 1; i >= 0; i-- {
 		a := &s.waiting[i]
-		if _, margin := s.Unless[u.unless].test(p, &a.kept, 0); margin == 0 && !u.isSameMoment(a, p) {
+		switch _, margin := s.Unless[u.unless].test(p, &a.kept, 0); {
+		case margin != 0:
+		case a.renewed == p.Moment: // an event does not end the attempt that it has brought here
+			a.moments[u.stage-1] = p.Moment
+		default:
 			s.waiting = slices.Delete(s.waiting, i, i+1)
 		}
 	}

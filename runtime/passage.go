@@ -40,6 +40,9 @@ const (
 // Pass reports that the clause if of an annotation is true, with the annotation's values. Generated code calls it just
 // before the annotation's own function, if the annotation is a stage or has a goal.
 func Pass(id ID, values ...uint64) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if counting && matcher.awaits(id) {
 		p := Passage{Place: id}
 		copy(p.Values[:], values)
@@ -50,6 +53,9 @@ func Pass(id ID, values ...uint64) {
 // Miss reports that the clause if of an annotation is false. Part is the index in [Annotation.Guard] of its first false
 // part, and the margin is as for [Conjunct].
 func Miss(id ID, part int, margin uint64) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if !counting {
 		return
 	}
@@ -82,7 +88,7 @@ func report(p Passage) {
 	case onPassage != nil:
 		onPassage(p)
 	default:
-		if v := matchAlone(p); v != nil && on { // as for Agree, tests may have several clusters
+		if v := matchAlone(p); v != nil {
 			fail(v)
 		}
 	}
