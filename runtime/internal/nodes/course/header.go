@@ -53,6 +53,13 @@ func (v *Vocabulary) Choice(h Header, s Setting) int {
 	return int(h[settingsAt+i]) % len(s.Values)
 }
 
+// Choose changes the header, so that Choice returns an index.
+func (v *Vocabulary) Choose(h Header, s Setting, index int) {
+	if i := slices.Index(v.Settings, s.Name); i >= 0 {
+		h[settingsAt+i] = byte(index)
+	}
+}
+
 // Away returns the nodes that stay away in the first phase of the recovery. The lowest bit of the byte at awayAt says
 // whether any node does.
 func (h Header) Away(setup *Setup) Set {

@@ -71,6 +71,7 @@ func (w *World) leaveCourse() {
 	ijon.Run{}.Unlisten(&w.listener)
 	w.course = nil
 	w.guide = nil
+	w.lastTask = 0
 	w.watch.inCue = false
 }
 
@@ -86,7 +87,7 @@ func (w *World) takeSteps() {
 		if i == len(c.Steps) {
 			break
 		}
-		w.watch.inCue = c.Steps[i].IsCue()
+		w.watch.inCue, w.watch.cueBegan = c.Steps[i].IsCue(), w.network.clock
 		w.playStep(c.Steps[i])
 		if w.watch.inCue {
 			w.watchNext()
@@ -171,6 +172,34 @@ func (w *World) CourseSoFar() (c course.Course, ok bool) {
 	}
 	return c, true
 }
+
+// CourseUntilNow is like CourseSoFar, but a current cue ends just after this moment. So a later run can go on from
+// here without a trigger.
+func (w *World) CourseUntilNow() (c course.Course, ok bool) {
+	c, ok = w.CourseSoFar()
+	if ok && w.watch.inCue {
+		waited := w.network.clock - w.watch.cueBegan
+		c.Steps[len(c.Steps)-1] = course.Step{Verb: course.Wait, Time: (waited + time.Millisecond).Truncate(time.Millisecond)}
+	}
+	return c, ok
+}
+
+// AbandonAfter ends the run without a recovery once the nodes have done so many tasks, unless it is called again before.
+// With 0 the run goes on to its end. The scenario of a run that is abandoned replays a longer run.
+func (w *World) AbandonAfter(tasks int) {
+	if w.lastTask = tasks; w.course != nil {
+		w.abandonIfDue()
+	}
+}
+
+func (w *World) abandonIfDue() {
+	if w.lastTask > 0 && w.Tally.Tasks >= w.lastTask && w.running == nil {
+		w.endWithoutVerdict(MissedGoal)
+	}
+}
+
+// MissedGoal is the Tally.NoVerdict of a run that is abandoned.
+const MissedGoal = "the run had not reached the suspicion that it sought"
 
 // Busiest returns the node that has sent most of the latest messages.
 func (w *World) Busiest() int {

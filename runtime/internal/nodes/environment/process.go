@@ -185,6 +185,7 @@ func (m *machine) run(t task) {
 	if m.restarts && !w.over {
 		m.start()
 	}
+	w.abandonIfDue()
 }
 
 // work returns when the node has done a task, or is blocked or held.

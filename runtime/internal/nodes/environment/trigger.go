@@ -14,12 +14,13 @@ import (
 // A watch counts the visits of protocol states for triggers, such as "when role becomes Leader, 2nd time". The counts
 // restart at the end of each cue, which is a Wait or When step. A trigger "comes" at the visit for which it waits.
 type watch struct {
-	pending    int        // the index of the When step whose visits are being counted, or noStep
-	visitsLeft int        // how many more visits its trigger needs
-	cameOn     course.Set // the node at which that trigger has come; empty until then
-	it         course.Set // the node that steps mean by "it": cameOn of the latest When step that has ended
-	inCue      bool       // the current step is a cue
-	stepsOver  bool       // all steps have been taken
+	pending    int           // the index of the When step whose visits are being counted, or noStep
+	visitsLeft int           // how many more visits its trigger needs
+	cameOn     course.Set    // the node at which that trigger has come; empty until then
+	it         course.Set    // the node that steps mean by "it": cameOn of the latest When step that has ended
+	inCue      bool          // the current step is a cue
+	cueBegan   time.Duration // then, on the network's clock
+	stepsOver  bool          // all steps have been taken
 
 	hearsChecks bool // a trigger or the guide may need the visits of checks
 

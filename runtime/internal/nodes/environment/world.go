@@ -76,10 +76,11 @@ type World struct {
 	heapBefore uint64 // the memory that the process needs without a run
 	weighAt    uint64 // the value of copier.Large at which to measure the heap
 
-	course  *course.Course // nil in a run of bytes
-	guide   Guide          // or nil
-	watch   watch          // counts the visits for which triggers wait
-	endings []ending       // the scheduled ends of faults, the earliest first
+	course   *course.Course // nil in a run of bytes
+	guide    Guide          // or nil
+	lastTask int            // see AbandonAfter
+	watch    watch          // counts the visits for which triggers wait
+	endings  []ending       // the scheduled ends of faults, the earliest first
 
 	passages passages
 	troubles []trouble

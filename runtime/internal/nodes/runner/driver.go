@@ -5,6 +5,7 @@ package runner
 import (
 	"github.com/ijongo/ijongo/runtime/internal/bytes/search"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
@@ -20,6 +21,7 @@ type nodesSearch struct {
 
 	// Some drawn runs are replayed from their text, which shows whether a failure would replay too.
 	replaysNext    bool   // the next run replays the latest drawn run
+	isReplayDue    bool   // the next drawn run with a recovery is replayed
 	drawnHash      uint64 // the hash of the latest drawn run
 	firstDiffering string // the first scenario whose replay has differed from its drawn run
 }
@@ -78,7 +80,7 @@ func (s *nodesSearch) Ran(o *wire.Outcome) {
 	passed := o.Ending == wire.OK
 	inCorpus := s.current.Checked
 	isNewInput := !inCorpus && !s.current.Again
-	isFind := passed && s.learns && hasGained && isNewInput
+	isFind := passed && s.learns && (hasGained || s.runner.search.IsWorthSharing()) && isNewInput
 	if isFind {
 		s.ReportCovered(s.Input())
 		s.Save(s.Input(), nil)
@@ -104,7 +106,10 @@ func (s *nodesSearch) checkReplays(passed bool) {
 		isPowerOfTwo := s.drawn&(s.drawn-1) == 0
 		isSample := isPowerOfTwo && s.drawn >= firstReplay
 		replaysAll := s.Config.Steer == wire.SteerCheck
-		s.replaysNext = passed && (isSample || replaysAll)
+		s.isReplayDue = s.isReplayDue || isSample || replaysAll
+		if isWhole := s.runner.world.Tally.NoVerdict != environment.MissedGoal; isWhole { // a replay has a recovery
+			s.replaysNext, s.isReplayDue = passed && s.isReplayDue, false
+		}
 	}
 }
 

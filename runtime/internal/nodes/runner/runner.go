@@ -117,6 +117,11 @@ func (r *Runner) notePassed(o *run.Outcome) { o.Passed, o.Traits = r.world.Passe
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	r.countRun(v)
 	o.NoWork = !r.world.HasWorked() || v == nil && r.world.HasGivenUp()
+	if v == nil && r.world.Tally.NoVerdict == environment.MissedGoal {
+		// The run tells nothing. But that is the search's choice, and so no reason to doubt the runs that pass.
+		o.NoWork, o.Waived = true, true
+		return
+	}
 	if v == nil {
 		o.Waived = r.world.Tally.Waived != ""
 		o.Workloads = r.undecidedReport()

@@ -123,8 +123,11 @@ type victim struct {
 }
 
 // randomVictim chooses a node without the help of annotations. It prefers the node that sends most, which is usually
-// the leader.
+// the leader, and in a climb the nodes that have passed its stages.
 func (s *Search) randomVictim() victim {
+	if c := s.run.climb; c != nil && len(c.nodes) > 0 && s.chance(0.5) {
+		return victim{node: oneOf(s.random, c.nodes[len(c.nodes)-1], oneOf(s.random, c.nodes...))}
+	}
 	busiest := s.world.Busiest()
 	anyNode := s.Intn(s.setup().Nodes)
 	return victim{node: oneOf(s.random, busiest, busiest, anyNode)}

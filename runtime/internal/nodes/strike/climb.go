@@ -2,7 +2,218 @@
 
 package strike
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"cmp"
+	"math"
+	"slices"
 
-// Advance learns that a node has taken the run further along a suspicion.
-func (s *Search) Advance(ijon.Advance, int) {}
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// This file has what the search knows about each suspicion, and chooses where the next run begins. A run is at level n
+// once it has passed n stages. ascent.go plays such a run.
+
+// A climb is the search for one suspicion.
+type climb struct {
+	*ijon.Suspicion
+	levels []level // from 0 to the number of stages
+
+	spent   float64 // tasks, each divided by the weight that the climb had then
+	reached int     // runs that have passed the last stage
+
+	restarts, runs int // the runs are those since the latest restart
+
+	// In the current run:
+	progress grade
+	nodes    []int     // that have passed the stages
+	latest   *stageWay // the way that the run has continued or left last, or nil
+	since    int       // the index of the first step after that
+}
+
+// A grade says how far a run has got.
+type grade struct {
+	level    int
+	rank     uint64 // of the max or min of the stage that it has passed last
+	distance uint64 // of its narrowest miss of the next stage, or 0 without a miss
+}
+
+// A level has the ways that have passed some number of stages.
+type level struct {
+	first  pool // each ends where its run has got to the level
+	ranked pool // each ends at the best value so far of the stage's max or min
+	near   pool // each ends at the narrowest miss so far of the next stage
+
+	leads  tally // what has led on from the level
+	shared int   // ways that other workers have been given
+}
+
+// A pool has ways of the same grade.
+type pool struct {
+	grade       grade
+	ways        []*stageWay
+	tries, wins float64 // the runs that have begun here, and those that have got further
+}
+
+// A stageWay is the beginning of an earlier run, up to its progress along a suspicion.
+type stageWay struct {
+	course  course.Course
+	grade   grade
+	node    int // that has made the progress
+	tasks   int // that the nodes had begun then
+	mixture mixture
+
+	parent     *stageWay // from which its run has set out, or nil
+	since      int       // the index of the first step after the parent
+	uses, wins float64
+}
+
+// worth is high for a way that is short, and has led further or has been little used.
+func (w *stageWay) worth() float64 {
+	return (w.wins + 0.2) / (w.uses + 4) / float64(w.tasks+stageOverhead)
+}
+
+// newClimbs returns a climb for each suspicion, by its index. It is nil for a suspicion that the search does not seek.
+func newClimbs(goal string) (climbs []*climb) {
+	for _, suspicion := range (ijon.Run{}).Suspicions() {
+		var c *climb
+		if !suspicion.Observe && (goal == "" || goal == suspicion.Goal) {
+			c = &climb{Suspicion: suspicion, levels: make([]level, len(suspicion.Stages)+1)}
+		}
+		climbs = append(climbs, c)
+	}
+	return climbs
+}
+
+// weight is the share of the turns that a climb gets. It falls once many runs have reached the suspicion.
+func (c *climb) weight() float64 {
+	return float64(max(c.Weight, 1)) / (1 + float64(c.reached)/oftenReached)
+}
+
+// chooseClimb returns the climb whose turn it is, or nil if the next run is to ignore the stages.
+func (s *Search) chooseClimb() (chosen *climb) {
+	weights := 0.0
+	for _, c := range s.climbs {
+		if c == nil {
+			continue
+		}
+		weights += c.weight()
+		if chosen == nil || c.spent < chosen.spent {
+			chosen = c
+		}
+	}
+	share := s.climbingShare
+	if s.config.Goal == "" {
+		share *= min(weights, 1)
+	}
+	if s.climbed >= share*s.played {
+		return nil
+	}
+	return chosen
+}
+
+// restartIfDue forgets all ways of a climb from time to time. The ways of a level descend from few runs, and so may all
+// lack something that the bug needs. Nobody knows how long to wait, so the periods follow the sequence of Luby,
+// Sinclair and Zuckerman (1993), which is within a logarithmic factor of the best.
+func (c *climb) restartIfDue() {
+	c.runs++
+	if c.runs <= restartRuns*luby(c.restarts+1) {
+		return
+	}
+	c.restarts++
+	c.runs = 0
+	for i := range c.levels {
+		l := &c.levels[i]
+		l.first, l.ranked, l.near = pool{}, pool{}, pool{}
+	}
+}
+
+// luby returns the nth number of 1 1 2 1 1 2 4 1 1 2 1 1 2 4 8, counted from 1.
+func luby(n int) int {
+	period := 1 // the length of the shortest beginning that has the nth number, and ends with a new power of two
+	for period < n {
+		period = 2*period + 1
+	}
+	if n == period {
+		return (period + 1) / 2
+	}
+	return luby(n - period/2)
+}
+
+// choosePool returns the pool from which the next run begins. That of level 0 has no ways, and means a new run. A pool
+// from which few runs have got further is preferred, since the others already supply the pool above them.
+func (s *Search) choosePool(c *climb) *pool {
+	var pools []*pool
+	s.wayWeights = s.wayWeights[:0]
+	add := func(p *pool, factor float64) {
+		weight := math.Sqrt((p.tries + 10) / (p.wins + 1))
+		if p != &c.levels[0].first { // a few ways may all lead nowhere
+			weight = min(weight, 6*math.Sqrt(float64(len(p.ways))))
+		}
+		pools, s.wayWeights = append(pools, p), append(s.wayWeights, factor*weight)
+	}
+	for i := range c.levels {
+		l := &c.levels[i]
+		add(&l.first, 1)
+		add(&l.ranked, 1)
+		if l.leads.all.wins == 0 { // a miss is worth less than what has led on
+			add(&l.near, nearWeight)
+		}
+	}
+	// No run gets beyond the last level. Its ways soon show whether they fail, so new ones are worth as much.
+	last := slices.Index(pools, &c.levels[len(c.levels)-1].first)
+	below := 0.0
+	for _, weight := range s.wayWeights[:last] {
+		below += weight
+	}
+	s.wayWeights[last] = min(s.wayWeights[last], 1*below)
+	return pools[s.weightedIndex(s.wayWeights)]
+}
+
+// chooseFrom returns a way of a pool that has some.
+func (s *Search) chooseFrom(p *pool) *stageWay {
+	s.wayWeights = s.wayWeights[:0]
+	for _, w := range p.ways {
+		s.wayWeights = append(s.wayWeights, w.worth())
+	}
+	return p.ways[s.weightedIndex(s.wayWeights)]
+}
+
+// poolFor returns the pool for a way that has made some progress, or nil if there are better ways. A better rank or
+// distance than any before empties its pool.
+func (c *climb) poolFor(g grade, isNewLevel bool) *pool {
+	l := &c.levels[g.level]
+	p, order := &l.near, cmp.Compare(l.near.grade.distance, g.distance)
+	switch {
+	case isNewLevel:
+		return &l.first
+	case g.distance > 0 && l.leads.all.wins > 0:
+		return nil
+	case g.distance == 0:
+		p, order = &l.ranked, cmp.Compare(g.rank, l.ranked.grade.rank)
+	}
+	switch {
+	case order > 0 || len(p.ways) == 0:
+		*p = pool{grade: g}
+	case order < 0:
+		return nil
+	}
+	return p
+}
+
+// add adds a way, and drops the worst one if there are too many.
+func (p *pool) add(w *stageWay) {
+	p.ways = append(p.ways, w)
+	if len(p.ways) > mostStageWays {
+		worst := slices.MinFunc(p.ways, func(a, b *stageWay) int { return cmp.Compare(a.worth(), b.worth()) })
+		p.ways = slices.DeleteFunc(p.ways, func(w *stageWay) bool { return w == worst })
+	}
+}
+
+// credit raises the worth of a way that has led further, and even more that of the ways which have led to it.
+func (w *stageWay) credit() {
+	for amount := 1.0; w != nil; w = w.parent {
+		w.wins += amount
+		amount *= 2
+	}
+}

@@ -59,7 +59,7 @@ func (s *Search) Pass(at *environment.Place, node int) {
 	if at.Callback != "" {
 		pool, strikes = &s.callbacks, r.callbackStrikes
 	}
-	if strikes == 0 || r.way != nil || r.outage.isOn() || !s.model.awaits(at.Name) {
+	if strikes == 0 || r.way != nil || r.replaying != nil || len(r.queued) > 0 || r.outage.isOn() || !s.model.awaits(at.Name) {
 		return
 	}
 	if !s.chance(pool.count(at, strikes)) || !s.canStrike() {

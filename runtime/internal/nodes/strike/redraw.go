@@ -26,7 +26,7 @@ type model struct {
 // steps. They use only the settings, verbs and operations of c, and strike only at the topics of its triggers, because
 // that is known to suffice for the failure.
 func NewLike(w *environment.World, c *course.Course, steps int) *Search {
-	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains", Length: steps})
+	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains,climbs", Length: steps})
 	s.model = &model{settings: c.Settings, away: c.Away, pace: c.Pace}
 	s.model.verbs[course.Wait] = true
 	for _, taken := range c.Steps {

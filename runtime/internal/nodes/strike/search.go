@@ -12,7 +12,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -23,10 +22,11 @@ const maxSteps = 4000
 type Search struct {
 	random
 	knowledge
-	world  *environment.World
-	config wire.Config
-	uses   mechanisms
-	model  *model // the failing run that all runs have to resemble, or nil; see NewLike
+	world     *environment.World
+	config    wire.Config
+	stateGoal string // the goal whose states guide the runs that belong to no climb, or "" for all states
+	uses      mechanisms
+	model     *model // the failing run that all runs have to resemble, or nil; see NewLike
 
 	points, callbacks placePool
 	outages           outageBudget
@@ -34,6 +34,11 @@ type Search struct {
 	excuses           excuses
 	lies              lieBook
 	mildTasks         int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
+
+	climbs          []*climb // by the index of their suspicion; nil for one that is not sought
+	climbingShare   float64  // of the tasks
+	played, climbed float64  // the tasks of all runs, and of the runs of climbs
+	used            []choice // a buffer that ascents reuse
 
 	Course      course.Course // of the latest run
 	run         run
@@ -47,11 +52,22 @@ type mechanisms struct {
 	chains    bool // runs replay the way to a rare state, and go on from there
 	accepted  bool // calls go where they are likely to be accepted
 	favorites bool // some runs repeat a few faults and operations
+
+	// These are parts of a climb.
+	restarts    bool // it forgets its ways from time to time
+	edits       bool // some runs change a way
+	variations  bool // some repeat a way with further steps between two stages
+	repetitions bool // some repeat the steps that have led on in another run
+	parts       bool // strikes consist of parts in any order
+	learning    bool // it prefers the settings, mixtures and parts that have led on
+	margins     bool // a narrower miss of a stage, or a better max or min, is progress
+	shortcuts   bool // most runs that do not pass the last stage get no recovery
 }
 
 // A run is what the search has chosen for the current run.
 type run struct {
 	mixture
+	ascent
 	length     int                        // the recovery begins after this many tasks, that is, calls of a node
 	replayed   struct{ steps, tasks int } // the size of the replayed way, which does not count towards the length
 	ended      bool                       // the run gets no more steps
@@ -60,7 +76,8 @@ type run struct {
 	lastStrike strike                     // the latest strike of the run
 	outage     outage
 
-	watchesChecks bool // see knowledge.checksShare
+	isWorthSharing bool // it has found one of the first ways to a stage
+	watchesChecks  bool // see knowledge.checksShare
 
 	hasRounds bool       // a round has begun; see twins.go
 	side      course.Set // one side of the latest partition of twins
@@ -75,7 +92,7 @@ func New(w *environment.World, config wire.Config) *Search {
 	has := func(mechanism string) bool { return !slices.Contains(strings.Split(config.Without, ","), mechanism) }
 	s := &Search{
 		random:     random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
-		knowledge:  newKnowledge(w.States, config.Goal),
+		stateGoal:  config.Goal,
 		world:      w,
 		config:     config,
 		acceptance: newAcceptance(w.States),
@@ -85,8 +102,21 @@ func New(w *environment.World, config wire.Config) *Search {
 			rare:      has("rare"),
 			favorites: has("favorites"),
 			chains:    has("chains") && config.Steer == wire.SteerOn,
+
+			restarts:    has("restarts"),
+			variations:  has("variations"),
+			edits:       has("edits"),
+			repetitions: has("repetitions"),
+			parts:       has("parts"),
+			learning:    has("learning"),
+			margins:     has("margins"),
+			shortcuts:   has("shortcuts"),
 		},
 	}
+	if has("climbs") && config.Steer == wire.SteerOn {
+		s.planClimbs()
+	}
+	s.knowledge = newKnowledge(w.States, s.stateGoal)
 	for _, round := range w.States.Named(roundTopic) {
 		if w.MayHaveLiars { // each round is a state of its own, but is no reason for other strikes
 			s.topics[round.Index].weight /= mostStatesPerRun
@@ -95,16 +125,45 @@ func New(w *environment.World, config wire.Config) *Search {
 	return s
 }
 
+// planClimbs decides which suspicions the search seeks, and how much of it they get.
+func (s *Search) planClimbs() {
+	goal := s.config.Goal
+	s.climbs, s.climbingShare = newClimbs(goal), usualClimbingShare
+	if !s.seeksStates() {
+		return
+	}
+	others := slices.DeleteFunc(slices.Clone(s.world.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
+	hasOnlyCovers := !slices.ContainsFunc(others, func(t *states.Topic) bool { return t.Kind != states.Place })
+	switch hasSuspicion := slices.ContainsFunc(s.climbs, func(c *climb) bool { return c != nil }); {
+	case hasSuspicion:
+		s.climbingShare = goalClimbingShare
+		ijon.Run{}.Seek(goal)
+		if !slices.ContainsFunc(others, func(t *states.Topic) bool { return t.Item != nil }) {
+			s.stateGoal = "" // the suspicion may be wrong, so the other runs are those of a search without a goal
+		}
+	case hasOnlyCovers:
+		s.climbingShare = placeClimbingShare
+		ijon.Run{}.Seek(goal)
+	}
+	s.climbs = newClimbs(goal) // with those that Seek has added
+}
+
 func (s *Search) setup() *course.Setup { return &s.world.Spec().Setup }
 
 // seeksStates reports whether the search has a goal whose states it has to reach. The goal of changed code does not
 // count, because most changed code is easy to reach.
-func (s *Search) seeksStates() bool { return s.config.Goal != "" && s.config.Goal != ijon.ChangeGoal }
+func (s *Search) seeksStates() bool { return s.stateGoal != "" && s.stateGoal != ijon.ChangeGoal }
 
 // Run draws and plays a run. The error is a mistake of the harness.
 func (s *Search) Run() (*sim.Violation, error) {
 	s.drawn++
 	s.run = run{mixture: s.drawMixture()}
+	if c := s.chooseClimb(); c != nil {
+		if err := s.beginAscent(c); err != nil {
+			return nil, err
+		}
+		return s.play()
+	}
 	way := s.chooseWay()
 	if way != nil {
 		s.follow(way)
@@ -125,6 +184,8 @@ func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
 
 func (s *Search) play() (*sim.Violation, error) {
 	s.beginRun()
+	s.beginClimbs()
+	defer s.endClimbs()
 	leadsToCheck := s.run.way != nil && s.run.way.to.Topic.Kind == states.Check
 	s.run.watchesChecks = leadsToCheck || s.isTurnOfChecks()
 	if s.run.pointStrikes > 0 {
@@ -155,19 +216,17 @@ func (s *Search) setCourse(c *course.Course) {
 
 // begin starts an empty course with random settings, or with the settings of the model.
 func (s *Search) begin() error {
-	header := make(course.Header, s.world.Format.Config)
-	s.Fill(header) // with random bytes
-	spec, err := s.world.SpecOf(header)
+	header, spec, err := s.drawSettings()
 	if err != nil {
 		return err
 	}
 	const seeds = 10_000_000 // keeps the seeds in scenarios short
 	c := course.Course{Seed: uint64(s.Intn(seeds)), Away: header.Away(&spec.Setup)}
-	for _, setting := range spec.Settings {
+	c.Settings = spec.Choices()
+	for i, setting := range spec.Settings {
 		if _, isFixed := s.world.FixedValue(setting); !isFixed && !setting.IsInBytes() {
-			setting.Chosen = int(c.Seed) % len(setting.Values)
+			c.Settings[i].Value = setting.Values[int(c.Seed)%len(setting.Values)]
 		}
-		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
 	c.Pace = s.drawPace(spec)
 	if s.model != nil {
@@ -189,6 +248,17 @@ func (s *Search) begin() error {
 		s.planMild(spec.Mild)
 	}
 	return nil
+}
+
+// drawSettings returns a header with random settings, and the harness with those.
+func (s *Search) drawSettings() (course.Header, *environment.Spec, error) {
+	header := make(course.Header, s.world.Format.Config)
+	s.Fill(header) // with random bytes
+	spec, err := s.world.SpecOf(header)
+	if err == nil && s.preferSettings(header, spec.Settings) {
+		spec, err = s.world.SpecOf(header)
+	}
+	return header, spec, err
 }
 
 // drawLength returns the length of a run in tasks.
@@ -236,6 +306,9 @@ func (s *Search) Next() {
 	if len(c.Steps) > taken {
 		return
 	}
+	if s.run.climb != nil && s.nextInAscent() {
+		return
+	}
 	if s.isLongEnough() {
 		c.Steps = append(c.Steps, course.Step{Verb: course.Heal}) // or else the recovery would wait for the faults to end
 		s.run.ended = true
@@ -253,6 +326,9 @@ func (s *Search) Next() {
 		at.topic.stepsAfter += uint64(len(c.Steps) - taken)
 	}
 }
+
+// IsWorthSharing reports whether other workers should get the latest run, although it may have reached nothing new.
+func (s *Search) IsWorthSharing() bool { return s.run.isWorthSharing }
 
 // Watches reports whether the search uses states at all.
 func (s *Search) Watches() bool { return s.config.Steer != wire.SteerOff }

@@ -133,3 +133,39 @@ const (
 	wholeMessageWeight = 3.0   // of a lie such as a replay, beside one about a field
 	leastWeight        = 0.001 // bounds how far failures lower a weight
 )
+
+// These numbers shape the search for suspicions; see climb.go, ascent.go and leads.go. They were tuned on the figure
+// suspicions of bench, with seeds that it does not report.
+const (
+	// The shares of the tasks that go to climbs. The other runs ignore the stages.
+	goalClimbingShare  = 0.85
+	placeClimbingShare = 0.5 // if the goal has only covers, which the other runs seek too
+	usualClimbingShare = 0.66
+
+	oftenReached = 1000 // runs, after which a suspicion gets half as many turns
+	oftenHeld    = 50   // runs, after which a value of a setting is drawn half as often
+	restartRuns  = 500  // the shortest period between two restarts
+
+	mostStageWays = 64 // in a pool
+	fewStageWays  = 8  // the number up to which a pool takes ways that a run has not sought
+	sharedWays    = 4  // of each level
+	nearWeight    = 0.3
+	stageOverhead = 100 // about how many tasks a run costs without its steps
+
+	// The number of tasks lies in these ranges, in a new run and after each progress.
+	leastOpening   = 40.0
+	mostOpening    = 500.0
+	leastStageTail = 15.0
+	mostStageTail  = 300.0
+
+	editShare         = 0.3  // of the runs that use a way
+	variationShare    = 0.25 // likewise
+	repetitionShare   = 0.4  // the chance that a run repeats what has led on from its level
+	dueChance         = 0.8  // that it otherwise strikes where it has made progress
+	stageStrikeChance = 0.1  // that it strikes at another visit of a stage
+	partsShare        = 0.7  // of those strikes; the others are actions
+	randomPartsChance = 0.1  // that a random step is such a strike
+	recoveryShare     = 0.1  // the share of runs that get their recovery without passing the last stage
+	learnedShare      = 0.5  // the share of new runs with settings that have led on
+	leastLift         = 0.1  // of a part, so that none is given up
+)

@@ -17,6 +17,10 @@ type strike struct {
 // Visit learns of a visit, and decides whether to strike there.
 func (s *Search) Visit(state *states.State, node int) {
 	r := &s.run
+	if r.climb != nil {
+		s.visitInAscent(state, node)
+		return
+	}
 	if state.Topic.Kind == states.Check && !r.watchesChecks {
 		return
 	}

@@ -1,0 +1,410 @@
+//go:build go1.26
+
+package strike
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+// This file plays a run of a climb. The run replays a way to some stage, acts there, and gets a short tail of steps.
+// Whenever it gets further, it acts again and gets another tail.
+
+// An ascent is the part of a run that belongs to its climb.
+type ascent struct {
+	*climb              // nil if the run ignores the stages
+	pool      *pool     // from which the run has set out
+	hasWon    bool      // it has got further than the ways of that pool
+	replaying *stageWay // until its end
+	isBrief   bool      // it gets no recovery unless it passes the last stage
+
+	due         bool          // the run has made progress, and has yet to act
+	dueAt       int           // the node that has made it
+	queued      []course.Step // what another run has done from here, and this one has yet to repeat
+	lineage     []*stageWay   // whose steps the run repeats after its next progress, the last one first
+	varies      bool          // the next repetition gets further steps
+	queuedTasks int           // that those steps have taken in the other run
+	used        []choice      // since the run has got to its level
+}
+
+// beginAscent prepares a run of a climb.
+func (s *Search) beginAscent(c *climb) error {
+	if s.uses.restarts {
+		c.restartIfDue()
+	}
+	p := s.choosePool(c)
+	p.tries++
+	s.run.ascent = ascent{climb: c, pool: p, used: s.used[:0], isBrief: s.uses.shortcuts && !s.chance(recoveryShare)}
+	if len(p.ways) == 0 {
+		s.copyMixture(0)
+		err := s.begin()
+		s.run.isMild = false
+		s.run.length = int(s.logUniform(leastOpening, mostOpening))
+		s.run.due = s.run.waysBeyond(0) != nil
+		return err
+	}
+	w := s.chooseFrom(p)
+	isVariation := w.parent != nil && s.uses.variations && s.chance(variationShare)
+	if isVariation {
+		w = s.chooseAncestor(w)
+	}
+	s.copyMixture(w.grade.level)
+	s.setCourse(&w.course)
+	s.run.length = s.drawTail()
+	if !isVariation && s.uses.edits && s.chance(editShare) {
+		s.editCourse()
+	} else {
+		w.uses++
+		s.run.replaying = w
+	}
+	s.run.replayed.steps = len(s.Course.Steps)
+	s.run.replayed.tasks = w.tasks
+	return nil
+}
+
+// chooseAncestor returns a way that has led to w. The run will take further steps there, and then repeat the rest of w. So it
+// finds a bug that needs something between two stages which the suspicion does not name.
+func (s *Search) chooseAncestor(w *stageWay) *stageWay {
+	r := &s.run
+	r.varies = true
+	for len(r.lineage) == 0 || w.parent != nil && s.chance(0.6) {
+		r.lineage, w = append(r.lineage, w), w.parent
+	}
+	return w
+}
+
+func (s *Search) drawTail() int {
+	return int(s.logUniform(leastStageTail, mostStageTail))
+}
+
+// waysBeyond returns the pool of the ways that have got to the level after some level, or nil if there are none.
+func (c *climb) waysBeyond(level int) *pool {
+	if level+1 == len(c.levels) || len(c.levels[level+1].first.ways) == 0 {
+		return nil
+	}
+	return &c.levels[level+1].first
+}
+
+// copyMixture sometimes takes the mixture of a run that has got beyond a level.
+func (s *Search) copyMixture(level int) {
+	if p := s.run.waysBeyond(level); p != nil && s.uses.learning && s.chance(0.5) {
+		s.run.mixture = oneOf(s.random, p.ways...).mixture
+	}
+}
+
+// editCourse drops some steps of a way, or draws two of its settings again. So the ways of a pool become shorter, and
+// differ in more than their ends.
+func (s *Search) editCourse() {
+	c := &s.Course
+	if len(c.Steps) == 0 || s.chance(0.2) {
+		s.redrawSettings()
+		return
+	}
+	for range 1 + s.Intn(3) {
+		from := s.Intn(len(c.Steps) + 1)
+		to := min(from+1+s.Intn(len(c.Steps)/4+1), len(c.Steps))
+		kept := slices.DeleteFunc(c.Steps[from:to], func(t course.Step) bool { return !t.IsCue() || t.Verb == course.Wait && s.chance(0.5) })
+		c.Steps = slices.Delete(c.Steps, from+len(kept), to)
+	}
+}
+
+// redrawSettings gives two settings of the course new values, unless its steps might then mean something else.
+func (s *Search) redrawSettings() {
+	c := &s.Course
+	before, err := s.world.SpecWith(c.Settings)
+	if err != nil || len(before.Settings) == 0 { // the run reports the error
+		return
+	}
+	settings := slices.Clone(c.Settings)
+	for range 2 {
+		setting := oneOf(s.random, before.Settings...)
+		i := slices.IndexFunc(settings, func(c scenario.Choice) bool { return c.Name == setting.Name })
+		if _, isFixed := s.world.FixedValue(setting); !isFixed && i >= 0 {
+			settings[i].Value = oneOf(s.random, setting.Values...)
+		}
+	}
+	if after, err := s.world.SpecWith(settings); err == nil && differOnlyInSettings(before.Setup, after.Setup) {
+		c.Settings = after.Choices()
+	}
+}
+
+func differOnlyInSettings(a, b course.Setup) bool {
+	a.Settings, b.Settings = nil, nil
+	return reflect.DeepEqual(a, b)
+}
+
+// Advance learns that a node has taken the run further along a suspicion.
+func (s *Search) Advance(a ijon.Advance, node int) {
+	if a.Suspicion >= len(s.climbs) || s.climbs[a.Suspicion] == nil {
+		return
+	}
+	c := s.climbs[a.Suspicion]
+	g := grade{level: a.Stage + 1, rank: a.Rank}
+	if a.Distance > 0 {
+		g = grade{level: a.Stage, rank: c.progress.rank, distance: a.Distance}
+	}
+	isNewLevel := g.level > c.progress.level
+	isFiner := g.level == c.progress.level && s.uses.margins && (g.distance > 0 || g.rank > c.progress.rank)
+	if !isNewLevel && !isFiner {
+		return
+	}
+	c.progress = g
+	if isNewLevel {
+		c.nodes = append(c.nodes, node)
+	}
+	r := &s.run
+	isTurn := r.climb == c
+	if w := r.replaying; isTurn && w != nil {
+		if g == w.grade && s.world.Tally.Tasks >= w.tasks {
+			s.endReplay()
+		}
+		return
+	}
+	if isTurn {
+		s.noteProgress(g, isNewLevel)
+	}
+	isKept := s.keepStageWay(c, node, isNewLevel)
+	hasStepsLeft := len(s.Course.Steps) > s.world.Tally.Events+3 // of an edited way
+	if isTurn && (isNewLevel || isKept && g.distance == 0) && !hasStepsLeft {
+		r.replayed.steps = len(s.Course.Steps)
+		r.replayed.tasks = s.world.Tally.Tasks
+		r.length = s.drawTail()
+		r.due, r.dueAt, r.queued = true, node, nil
+	}
+	if isTurn {
+		s.limitAscent()
+	}
+}
+
+// mayAbandon reports whether the run is to end without its recovery, unless it gets further.
+func (a *ascent) mayAbandon() bool { return a.isBrief && a.progress.level < len(a.Stages) }
+
+// limitAscent lets a brief run end with its tail, even in the middle of a long wait.
+func (s *Search) limitAscent() {
+	r, tasks := &s.run, 0
+	if r.mayAbandon() && r.outage.lasts == 0 {
+		tasks = r.replayed.tasks + r.length + r.queuedTasks
+	}
+	s.world.AbandonAfter(tasks)
+}
+
+// endReplay lets the run go on from the end of its way.
+func (s *Search) endReplay() {
+	r := &s.run
+	r.latest, r.since = r.replaying, s.world.Tally.Events
+	r.due, r.dueAt, r.replaying = true, r.latest.node, nil
+	r.used = r.used[:0]
+	s.limitAscent()
+}
+
+// keepStageWay keeps the steps so far as a way, and reports whether it has.
+func (s *Search) keepStageWay(c *climb, node int, isNewLevel bool) bool {
+	p := c.poolFor(c.progress, isNewLevel)
+	if p == nil || s.world.Tally.Events > maxWaySteps {
+		return false
+	}
+	// Copying the steps of each run for each suspicion would cost too much.
+	if isSideEffect := s.run.climb != c || !isNewLevel; isSideEffect && len(p.ways) >= fewStageWays {
+		return false
+	}
+	steps, ok := s.world.CourseUntilNow()
+	if !ok {
+		return false
+	}
+	w := &stageWay{
+		course: steps, grade: c.progress, node: node, tasks: s.world.Tally.Tasks, mixture: s.run.mixture,
+		parent: c.latest, since: min(c.since, len(steps.Steps)),
+	}
+	p.add(w)
+	if isNewLevel {
+		c.latest.credit()
+		c.latest, c.since = w, len(steps.Steps)
+	}
+	if l := &c.levels[c.progress.level]; isNewLevel && l.shared < sharedWays {
+		l.shared++
+		s.run.isWorthSharing = true
+	}
+	return true
+}
+
+// visitInAscent acts at a visit if the run has just made progress, and now and then at other visits of a stage.
+func (s *Search) visitInAscent(state *states.State, node int) {
+	r := &s.run
+	isStage := func(stage ijon.Stage) bool { return stage.Place >= 0 && s.table.TopicOf(stage.Place) == state.Topic }
+	if r.replaying != nil || r.ended || !slices.ContainsFunc(r.Stages, isStage) || !s.world.CanStrike() {
+		return
+	}
+	v := victim{node: node, afterTrigger: true}
+	switch {
+	case r.due:
+		s.strikeSteps = s.appendDue(s.strikeSteps[:0], v)
+		s.world.Strike(state, node, s.strikeSteps)
+		r.since = len(s.Course.Steps) - len(s.strikeSteps)
+	case len(r.queued) == 0 && s.chance(stageStrikeChance):
+		s.strikeSteps = s.appendStrike(s.strikeSteps[:0], v)
+		s.world.Strike(state, node, s.strikeSteps)
+	}
+}
+
+// appendDue appends what the run does right after its progress, which may be nothing.
+func (s *Search) appendDue(steps []course.Step, v victim) []course.Step {
+	r := &s.run
+	r.due, r.queuedTasks = false, 0
+	if s.queueRepetition(v) {
+		for len(r.queued) > 0 && !r.queued[0].IsCue() {
+			steps = s.appendQueued(steps, victim{node: v.node, afterTrigger: v.afterTrigger && len(steps) == 0})
+		}
+		return steps
+	}
+	if s.chance(dueChance) {
+		return s.appendStrike(steps, v)
+	}
+	return steps
+}
+
+// appendQueued appends the next queued step. One without a verb stands for a strike.
+func (s *Search) appendQueued(steps []course.Step, v victim) []course.Step {
+	r := &s.run
+	next := r.queued[0]
+	r.queued = r.queued[1:]
+	if next.Verb == course.Nothing {
+		return s.appendStrike(steps, v)
+	}
+	return append(steps, next)
+}
+
+func (s *Search) appendStrike(steps []course.Step, v victim) []course.Step {
+	if s.uses.parts && s.chance(partsShare) {
+		steps = s.appendParts(steps, v)
+	} else {
+		steps = s.appendAction(steps, s.drawAction(), v)
+	}
+	return s.addLieToStrike(steps, v.node)
+}
+
+// queueRepetition sometimes queues the steps that have led beyond the run's level in another run, and reports
+// whether it has. The node that had made the latest progress there is exchanged with the victim.
+func (s *Search) queueRepetition(v victim) bool {
+	r := &s.run
+	var w *stageWay
+	omitted := 0.0
+	if n := len(r.lineage); n > 0 {
+		w, r.lineage = r.lineage[n-1], r.lineage[:n-1]
+	} else if p := r.waysBeyond(r.progress.level); p != nil && s.uses.repetitions && s.chance(repetitionShare) {
+		w, omitted = s.chooseFrom(p), 0.1
+	} else {
+		return false
+	}
+	pair := course.Set(0)
+	if w.parent != nil {
+		pair = course.Only(w.parent.node) ^ course.Only(v.node)
+	}
+	setup := s.setup()
+	exchange := func(nodes course.Set) course.Set {
+		if (nodes & pair).Len() == 1 {
+			nodes ^= pair
+		}
+		return nodes & course.AllOf(setup.Nodes)
+	}
+	hasSameSettings := slices.Equal(w.course.Settings, s.Course.Settings)
+	var it course.Set
+	for i, t := range w.course.Steps {
+		if t.Verb == course.When {
+			it = t.Nodes
+		}
+		if i < w.since || t.Verb == course.When || s.chance(omitted) {
+			continue
+		}
+		t.Resolve(it, course.AllOf(setup.Nodes))
+		hadNodes, hadReceivers := t.Nodes != 0, t.To != 0
+		t.Nodes, t.To = exchange(t.Nodes), exchange(t.To)
+		lacksNodes := hadNodes && t.Nodes == 0 || hadReceivers && t.To == 0
+		t.AtVisit = t.AtVisit && len(r.queued) == 0 && v.afterTrigger && t.Nodes == course.Only(v.node)
+		if t.AtVisit {
+			t.Nodes, t.NodesAre = 0, course.It
+		}
+		isLateDelay := t.Verb == course.Delay && !t.AtVisit
+		if !lacksNodes && !isLateDelay && (hasSameSettings || s.suits(&t)) {
+			r.queued = append(r.queued, t)
+		}
+	}
+	if r.varies {
+		r.varies = false
+		added := []course.Step{{Verb: course.Nothing}, {Verb: course.Wait, Time: wholeMilliseconds(time.Duration(1+s.Intn(3)) * s.world.Latency())}}
+		at := s.Intn(len(r.queued) + 1)
+		if at == 0 && len(r.queued) > 0 && r.queued[0].AtVisit {
+			at = 1
+		}
+		r.queued = slices.Insert(r.queued, at, added[:1+s.Intn(2)]...)
+	}
+	r.queuedTasks = w.tasks
+	if w.parent != nil {
+		r.queuedTasks = max(w.tasks-w.parent.tasks, 0)
+	}
+	s.limitAscent()
+	return len(r.queued) > 0
+}
+
+// suits reports whether the current settings allow a step that was drawn under others.
+func (s *Search) suits(t *course.Step) bool {
+	ops := s.setup().Ops
+	lacksCall := t.Verb == course.Do && (t.Op >= len(ops) || t.Args >= ops[t.Op].Combinations())
+	return !lacksCall && !t.Verb.IsLie() && s.allows(t)
+}
+
+// nextInAscent appends the next steps, and reports whether it has decided them. Otherwise they are random.
+func (s *Search) nextInAscent() bool {
+	r, c := &s.run, &s.Course
+	taken := len(c.Steps)
+	if r.replaying != nil {
+		s.endReplay()
+	}
+	switch {
+	case r.due: // the progress was no visit, or came where the run could not strike
+		c.Steps = s.appendDue(c.Steps, victim{node: r.dueAt})
+	case len(r.queued) > 0:
+		c.Steps = s.appendQueued(c.Steps, victim{node: r.dueAt})
+	case s.isLongEnough():
+		if r.mayAbandon() {
+			s.world.AbandonAfter(s.world.Tally.Tasks)
+			return true
+		}
+	case s.uses.parts && s.chance(randomPartsChance):
+		c.Steps = s.appendParts(c.Steps, s.randomVictim())
+	}
+	return len(c.Steps) > taken
+}
+
+// beginClimbs is called before each run.
+func (s *Search) beginClimbs() {
+	for _, c := range s.climbs {
+		if c != nil {
+			c.progress, c.nodes, c.latest, c.since = grade{}, c.nodes[:0], nil, 0
+		}
+	}
+	if s.run.climb != nil {
+		s.limitAscent()
+	}
+}
+
+// endClimbs is called after each run.
+func (s *Search) endClimbs() {
+	r := &s.run
+	cost := float64(s.world.Tally.Tasks + stageOverhead)
+	s.played += cost
+	if r.climb == nil {
+		return
+	}
+	s.climbed += cost
+	r.spent += cost / r.weight()
+	if r.progress.level == len(r.Stages) {
+		r.reached++
+	}
+	s.noteEnd()
+}
