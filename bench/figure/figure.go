@@ -61,6 +61,11 @@ var Figures = []Figure{
 		list: deepSubjects("deep"), tables: (*report).deep,
 	},
 	{
+		Name: "suspicions", About: "deep bugs of etcd/raft, each with a suspicion as the goal",
+		Sets: []string{Suspected}, Arms: []string{runner.Random, "suspicion"}, Limit: seconds(30), Seeds: 10,
+		list: deepSubjects("suspicions"), tables: (*report).deep,
+	},
+	{
 		Name: "liars", About: "bugs of HotStuff and dBFT that need a faulty node",
 		Sets: []string{Released, Injected}, Optional: []string{Twins}, Arms: defaultAlone, Limit: seconds(60), Seeds: 10,
 		list: liarSubjects, tables: (*report).bugs,

@@ -1,7 +1,9 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
@@ -17,6 +19,8 @@ type Arm struct {
 
 	Engine      Engine // "" is ijongo's own
 	Specialized bool   // it searches the subject's Specialized
+	Aimed       bool   // it searches the subject's Aimed
+	Unfocused   bool   // and does so without its Goal
 }
 
 // The names of arms that the figures refer to.
@@ -36,6 +40,8 @@ var Arms = []Arm{
 	{Name: "simulator-swarm", About: "swarm, in the library's specialized simulator", X: []string{"feedback=none"}, Specialized: true},
 	{Name: "gofuzz", About: "plain go test -fuzz", Engine: GoFuzz},
 	{Name: "afl", About: "AFL++ with IJON and ijongo's mutator", Engine: AFL},
+	{Name: "suspicion", About: "-goal with the suspicion about the bug", Aimed: true},
+	{Name: "suspicions", About: "default, with the suspicions about all bugs of the library", Aimed: true, Unfocused: true},
 	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
@@ -43,13 +49,17 @@ var Arms = []Arm{
 	{Name: "goal-reads", About: "default, with -goal reads", Goal: "reads"},
 }
 
-// without begins the name of an arm that leaves out some mutators or rules, as in without-gaps-recipes.
+// without is in the name of an arm that leaves out some mutators or rules, as in without-gaps-recipes. Another arm than
+// the default comes before it, as in suspicion-without-restarts.
 const without = "without-"
 
 // ArmNamed returns a row of [Arms], or an arm that leaves out some mutators.
 func ArmNamed(name string) (Arm, error) {
-	if list, ok := strings.CutPrefix(name, without); ok {
-		return Arm{Name: name, About: "default, without these mutators or rules", X: []string{"without=" + strings.ReplaceAll(list, "-", ",")}}, nil
+	if base, list, ok := strings.Cut(name, without); ok {
+		a, err := ArmNamed(cmp.Or(strings.TrimSuffix(base, "-"), Default))
+		a.Name, a.About = name, a.Name+", without these mutators or rules"
+		a.X = append(slices.Clip(a.X), "without="+strings.ReplaceAll(list, "-", ","))
+		return a, err
 	}
 	var names []string
 	for _, a := range Arms {
@@ -63,20 +73,27 @@ func ArmNamed(name string) (Arm, error) {
 
 // Fits reports whether the subject has what the arm needs.
 func (a *Arm) Fits(s *Subject) bool {
-	return (!a.Specialized || s.Specialized != nil) && (a.Engine != GoFuzz || s.Plain)
+	return (!a.Specialized || s.Specialized != nil) && (!a.Aimed || s.Aimed != nil) && (a.Engine != GoFuzz || s.Plain)
 }
 
 // Searches returns what the arm searches of a subject that fits it.
 func (a *Arm) Searches(s Subject) Subject {
-	if a.Specialized {
+	switch {
+	case a.Specialized:
 		return *s.Specialized
+	case a.Aimed:
+		return *s.Aimed
 	}
 	return s
 }
 
 // apply gives a search the flags of the arm that do not change the build.
-func (a *Arm) apply(s *fuzzing.Search) error {
-	s.Config.Goal, s.Given["-goal"] = a.Goal, a.Goal != ""
+func (a *Arm) apply(s *fuzzing.Search, subject *Subject) error {
+	s.Config.Goal = a.Goal
+	if a.Aimed && !a.Unfocused {
+		s.Config.Goal = subject.Goal
+	}
+	s.Given["-goal"] = s.Config.Goal != ""
 	if a.Engine == AFL {
 		s.Engine = fuzzing.AFL
 	}

@@ -52,7 +52,7 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzi
 	info.Annotations, info.Instrument, info.With = sidecars, strings.Join(subject.Build.Instrument, ","), subject.Build.With
 	info.Set, info.Env, info.Date = subject.Settings, slices.Clone(subject.Env), abi.FixedDate
 	c.Workers, c.KeepGoing, c.Unminimized, c.ConfirmOnce, c.Which = 1, true, true, true, subject.which()
-	if err := errors.Join(j.Arm.apply(&s), s.Check()); err != nil {
+	if err := errors.Join(j.Arm.apply(&s, subject), s.Check()); err != nil {
 		return nil, err
 	}
 	return &s, s.Prepare(ctx)
@@ -95,7 +95,7 @@ func (j *Job) prepare(ctx context.Context, dir string) (*folder.Folder, error) {
 func (j *Job) identify() error {
 	binary, err := os.ReadFile(j.Config.Target.Binary)
 	subject, arm := j.Subject, j.Arm
-	subject.Control, subject.Specialized, arm.About = nil, nil, "" // they change no run
+	subject.Control, subject.Specialized, subject.Aimed, arm.About = nil, nil, nil, "" // they change no run
 	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
 	return err
 }

@@ -29,6 +29,9 @@ type Subject struct {
 
 	// Specialized is the subject in a simulator that was written for its library, or nil.
 	Specialized *Subject
+	// Aimed is the subject with suspicions in place of its annotations, or nil. Its Goal is the one about its bug.
+	Aimed *Subject
+	Goal  string
 
 	Plain  bool // go test -fuzz can search it
 	Others bool // failures that are none of the bugs are recorded too; else the search skips them
