@@ -62,7 +62,7 @@ func change(wasOf *Item, was *Bin, isOf *Item, is *Bin) string {
 		return Gained
 	case is.Kind == ijon.Never && is.Hits > 0 && was.Hits == 0:
 		return Violated
-	case is.Kind == ijon.Never && is.Hits == 0 && was.Hits > 0 && (!isOf.Vacuous() || len(isOf.Bins) == 1): // unreachable has no other bin
+	case is.Kind == ijon.Never && is.Hits == 0 && was.Hits > 0 && (!isOf.Vacuous() || isOf.Kind == string(ijon.VerbUnreachable)): // it has no bin for holding
 		return Fixed
 	}
 	return ""

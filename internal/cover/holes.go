@@ -117,11 +117,19 @@ func (i *Item) coordinates(b *Bin, mask uint) []string {
 //   - a cross, it is the tuple that differs in the fewest coordinates;
 //   - a sequence, the longest prefix;
 //   - transitions, one that begins in the same state, or one that ends in it;
-//   - a point, the neighbour.
+//   - a point, the neighbour;
+//   - a property whose clause if was never true, the last part that was false.
 func (i *Item) From(k int) *Bin {
 	hole := &i.Bins[k]
 	if hole.Hits > 0 {
 		return hole
+	}
+	if i.Property() && i.Vacuous() {
+		for _, miss := range slices.Backward((*ijon.Item)(i).Stages()[0].Missed) {
+			if b := &i.Bins[miss.Bin]; b.Hits > 0 {
+				return b
+			}
+		}
 	}
 	var best *Bin
 	least, closest := 0, 0 // closest is the least possible distance, in units of near

@@ -140,15 +140,13 @@ func (i *Item) Violated() *Bin {
 // about the program even if it was not violated. Crosses and transitions are never
 // vacuous: their points are.
 func (i *Item) Vacuous() bool {
-	if i.Kind == "cross" || i.Kind == "trans" {
+	switch i.Kind {
+	case "cross", "trans":
 		return false
+	case "seq": // its info bins count the samples at which it was not in progress
+		return i.hits(func(b *Bin) bool { return b.Kind != ijon.Info }) == 0
 	}
-	for k := range i.Bins {
-		if i.Bins[k].Hits > 0 && i.evaluates(k) {
-			return false
-		}
-	}
-	return true
+	return !i.WasVisited()
 }
 
 // An identity is what makes two items the same.

@@ -37,16 +37,16 @@ func (i *Item) IsSuspicion() bool { return (*ijon.Item)(i).IsSuspicion() }
 // Stages returns the stages of a suspicion. Any other item has one, whose conditions are its clause if.
 func (i *Item) Stages() (list []Stage) {
 	for _, bins := range (*ijon.Item)(i).Stages() {
-		s := Stage{Text: bins.Text}
-		if i.IsSuspicion() {
+		s := Stage{Text: bins.Text, Passed: i.hits(func(b *Bin) bool { return b.Kind != ijon.Info })}
+		switch {
+		case i.IsSuspicion():
 			s.Passed, s.Dropped = i.Bins[bins.Passed].Hits, i.Bins[bins.Dropped].Hits
-		} else {
-			s.Passed = i.hits(func(b *Bin) bool { return b.Kind != ijon.Info })
-		}
-		s.Came = s.Passed
-		if i.Kind == string(ijon.VerbSometimes) {
+			s.Came = s.Passed
+		case i.Kind == string(ijon.VerbSometimes):
 			s.Conditions = []Condition{{"its expression", s.Passed}}
 			s.Came = i.hits(func(b *Bin) bool { return b.Name == "evaluated" })
+		default:
+			s.Came = s.Passed + i.hits(func(b *Bin) bool { return b.Kind == ijon.Info && !i.isMiss(b) })
 		}
 		for _, miss := range slices.Backward(bins.Missed) {
 			s.Conditions = slices.Insert(s.Conditions, 0, Condition{miss.Text, s.Came})
@@ -70,16 +70,14 @@ func (i *Item) hits(counts func(*Bin) bool) (sum uint64) {
 	return sum
 }
 
-// evaluates reports whether a hit of the bin at an index shows that the item was evaluated. A false clause if does not,
-// nor does a sample at which a sequence was not in progress.
-func (i *Item) evaluates(k int) bool {
-	switch {
-	case i.Bins[k].Kind != ijon.Info:
-		return true
-	case i.Kind == "seq":
-		return false
-	}
-	return !slices.ContainsFunc((*ijon.Item)(i).Stages()[0].Missed, func(r ijon.Reason) bool { return r.Bin == k })
+// isMiss reports whether a bin of an item that is no suspicion counts a false part of its clause if.
+func (i *Item) isMiss(b *Bin) bool {
+	return b.Kind == ijon.Info && slices.ContainsFunc((*ijon.Item)(i).Stages()[0].Missed, func(r ijon.Reason) bool { return &i.Bins[r.Bin] == b })
+}
+
+// WasVisited reports whether an item that is no suspicion has a hit in any bin, other than for a false clause if.
+func (i *Item) WasVisited() bool {
+	return i.hits(func(b *Bin) bool { return b.Hits > 0 && !i.isMiss(b) }) > 0
 }
 
 // NeverTrue returns the first condition that was evaluated and never true, or "".
@@ -133,20 +131,17 @@ func After(index int) string {
 // LineRan is the subject of an [Stage.Account] of an annotation.
 const LineRan = "its line ran"
 
-// Obstacle says what has kept all runs from a property, or from a stage of a suspicion, as far as the bins show that. It
-// is "" if nothing has, and for other items.
+// Obstacle says what has kept all runs from an annotation, or from a stage of a suspicion, as far as the bins show
+// that. It is "" if nothing has.
 func (i *Item) Obstacle() string {
-	if !i.Property() && !i.IsSuspicion() {
-		return ""
-	}
 	stages := i.Stages()
 	k := slices.IndexFunc(stages, func(s Stage) bool { return s.Passed == 0 })
 	switch {
 	case k < 0:
 		return ""
-	case i.Property() && stages[k].NeverTrue() != "":
+	case !i.IsSuspicion() && stages[k].NeverTrue() != "":
 		return stages[k].Account(LineRan, k)
-	case i.Property():
+	case !i.IsSuspicion():
 		return ""
 	}
 	s := &stages[k]

@@ -132,8 +132,11 @@ func (o *Gaps) start(i *cover.Item, h *cover.Hole) string {
 		return ""
 	}
 	text := "from " + i.Label(b)
-	if b == &i.Bins[h.Bins[0]] {
+	switch {
+	case b == &i.Bins[h.Bins[0]]:
 		text = "once more"
+	case i.Property() && i.Vacuous():
+		text = "nearest"
 	}
 	if command := o.again(b); command != "" {
 		text += ": " + command

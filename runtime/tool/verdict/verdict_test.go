@@ -5,7 +5,7 @@ package verdict
 import "testing"
 
 func TestVerdict(t *testing.T) {
-	for account, code := range map[Account]int{
+	for account, code := range map[*Account]int{
 		{Runs: 10}:                         0,
 		{Runs: 10, Gaps: Gaps{Silent: 9}}:  0,
 		{Runs: 10, Gaps: Gaps{Silent: 10}}: 2,

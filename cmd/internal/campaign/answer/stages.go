@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -43,13 +44,13 @@ func (s *Search) missed(q *funnel.Question, isReached bool) (list []Stage) {
 			continue
 		}
 		item := s.Item(indexes[0])
-		stage := Stage{Stage: item.Stages()[0], Pos: item.Pos}
 		if item.Group != "" {
-			s.explainGroup(&stage, item.Group, indexes)
-		} else {
-			stage.Text = item.Kind + " " + item.Name
-			s.explain(&stage, 0, s.annotationOf(item))
+			list = append(list, s.explainGroup(item))
+			continue
 		}
+		stage := Stage{Stage: item.Stages()[0], Pos: item.Pos}
+		stage.Text = item.Kind + " " + item.Name
+		s.explain(&stage, 0, s.annotationOf(item))
 		list = append(list, stage)
 	}
 	for _, id := range q.Visits {
@@ -71,14 +72,11 @@ func (s *Search) annotationOf(item *cover.Item) ijon.ID {
 
 // explain says why no run has passed the stage with an index.
 func (s *Search) explain(stage *Stage, index int, place ijon.ID) {
-	subject := cover.LineRan
-	if place < 0 {
-		subject = "it came"
-	}
-	switch condition := stage.NeverTrue(); {
-	case condition != "":
-		stage.Why, stage.Cause = stage.Account(subject, index), condition+" was never true"+cover.After(index)
-		stage.Remedy = "add an operation or a setting that makes the condition true, or correct it"
+	switch {
+	case stage.NeverTrue() != "" && place < 0:
+		explainCondition(stage, "it came", index)
+	case stage.NeverTrue() != "":
+		explainCondition(stage, cover.LineRan, index)
 	case place < 0:
 		stage.Cause, stage.Remedy = s.explainEvent(place, index)
 	default:
@@ -95,26 +93,35 @@ func (s *Search) explain(stage *Stage, index int, place ijon.ID) {
 	}
 }
 
+// explainCondition is explain for a stage with a condition that was never true.
+func explainCondition(stage *Stage, subject string, index int) {
+	stage.Why, stage.Cause = stage.Account(subject, index), stage.NeverTrue()+" was never true"
+	stage.Remedy = "add an operation or a setting that makes the condition true, or correct it"
+}
+
 // reorder is the remedy for a place that comes, but never at the right time.
 const reorder = "check the order of the stages, or add one that leads from the previous stage to this"
 
 // explainLine is explain for an annotation that never came while an attempt waited for it.
 func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
 	a := &s.Description.Annotations[place]
-	own := slices.IndexFunc(s.Description.Items, func(i ijon.Item) bool { return i.Key == a.Key && i.Kind == string(a.Verb) })
-	if own >= 0 && index > 0 {
-		if came := s.Item(own).Stages()[0].Came; came > 0 {
-			stage.Cause, stage.Remedy = fmt.Sprintf("%s %s, but never%s", cover.LineRan, plural.Of(came, "time"), cover.After(index)), reorder
-			return
-		}
+	var own cover.Stage // all its visits, if it has bins that count them
+	k := slices.IndexFunc(s.Description.Items, func(i ijon.Item) bool { return i.Key == a.Key && i.Kind == string(a.Verb) })
+	if k >= 0 {
+		own = s.Item(k).Stages()[0]
+	}
+	if own.Came > 0 && index > 0 {
+		stage.Cause, stage.Remedy = fmt.Sprintf("%s %s, but never%s", cover.LineRan, plural.Of(own.Came, "time"), cover.After(index)), reorder
+		return
 	}
 	stage.Branch = s.Code.Obstacle(s.Code.linesOf(place, a)...)
 	stage.Remedy = "add an operation or a setting that leads there, or move the annotation"
-	hidesMisses := strings.Contains(a.Expr, "; if ") && (len(a.Guard) == 0 || own < 0 && !isStageOf(s.Questions, s.Description, place))
+	hidesMisses := strings.Contains(a.Expr, "; if ") && len(own.Conditions)+len(stage.Conditions) == 0
+	countsAllVisits := k >= 0 && len(own.Conditions) >= len(a.Guard)
 	switch {
 	case stage.Branch != nil:
 		stage.Cause = "its line never ran: " + stage.Branch.String()
-	case own < 0 && index > 0: // nothing has counted its other visits
+	case index > 0 && !countsAllVisits:
 		stage.Cause, stage.Remedy = "its line never ran"+cover.After(index), reorder
 	case hidesMisses:
 		stage.Cause = "its line never ran with its clause if true"
@@ -123,31 +130,26 @@ func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
 	}
 }
 
-// isStageOf reports whether an annotation is a stage of one of the questions.
-func isStageOf(questions []funnel.Question, d *wire.Description, place ijon.ID) bool {
-	return slices.ContainsFunc(questions, func(q funnel.Question) bool {
-		return q.Suspicion != nil && slices.Contains(d.Places[q.Suspicion.Key], place)
-	})
-}
-
-// explainGroup says why no bin of some items of a covergroup is hit.
-func (s *Search) explainGroup(stage *Stage, group string, indexes []int) {
-	stage.Text = "covergroup " + group
-	isHit := func(b cover.Bin) bool { return b.Hits > 0 }
-	isSampled := false
-	for k, item := range s.Description.Items {
-		isMember := item.Group == group && item.Package == s.Description.Items[indexes[0]].Package
-		isSampled = isSampled || isMember && slices.ContainsFunc(s.Item(k).Bins, isHit)
-	}
-	if isSampled {
+// explainGroup says why no bin of the goal is hit in the covergroup of an item.
+func (s *Search) explainGroup(member *cover.Item) Stage {
+	// The first item of a group counts all its samples, and the parts of its clause if.
+	first := s.Item(slices.IndexFunc(s.Description.Items, func(i ijon.Item) bool { return i.Group == member.Group && i.Package == member.Package }))
+	stage := Stage{Stage: first.Stages()[0], Pos: member.Pos}
+	stage.Text, stage.Passed = "covergroup "+member.Group, 0
+	switch {
+	case stage.NeverTrue() != "":
+		explainCondition(&stage, cover.LineRan, 0)
+		return stage
+	case stage.Came > 0:
 		stage.Cause, stage.Remedy = "it was sampled, but never in a bin of the goal", "add an operation or a setting that leads to a bin, or correct the bins"
-	} else {
+	default:
 		stage.Cause, stage.Remedy = "it was never sampled", "add an operation or a setting that leads to its sample"
 		if stage.Branch = s.Code.Obstacle(stage.Pos); stage.Branch != nil {
 			stage.Cause += ": " + stage.Branch.String()
 		}
 	}
 	stage.Why = stage.Cause
+	return stage
 }
 
 // An eventSource says what brings about an event of the world.
@@ -172,10 +174,10 @@ var (
 
 // explainEvent is explain for an event of the world that never came while an attempt waited for it.
 func (s *Search) explainEvent(place ijon.ID, index int) (cause, remedy string) {
-	never, d := "it never came"+cover.After(index), s.Description
+	never, kind := "it never came"+cover.After(index), engine.Of(s.Description)
 	source, isFault := eventSources[place]
 	switch {
-	case !d.IsCluster() && !d.OfNodes:
+	case !kind.Scenarios:
 		return never + ", because a plain fuzz function has no events of the world", "annotate the place where the harness does that, or use a harness of nodes"
 	case s.Account == nil:
 		return never, reorder
@@ -194,7 +196,7 @@ func (s *Search) explainEvent(place ijon.ID, index int) (cause, remedy string) {
 		return fmt.Sprintf("%s, although the search has injected %s", never, plural.Of(injected, source.fault)), "search longer, or " + reorder
 	case isAllowed:
 		return never + ", because the search has injected no " + source.fault, "search longer, and see the row faults of the account"
-	case d.IsCluster():
+	case kind.Servers:
 		return never + ", because the harness allows no " + source.fault, "add " + source.cluster + " to c.Faults"
 	}
 	return never + ", because the harness allows no " + source.fault, "add " + source.nodes + " to c.Faults"

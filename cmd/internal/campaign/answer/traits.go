@@ -64,15 +64,11 @@ func chanceOfSharing(n, having, all uint64) float64 {
 
 // String returns the trait as it follows "they have".
 func (t Trait) String() string {
-	article := "a"
-	if t.Lacks {
-		article = "no"
-	}
-	switch t.Kind {
-	case wire.TraitSetting:
+	switch {
+	case t.Kind == wire.TraitSetting:
 		return t.Name + "=" + t.Value
-	case wire.TraitOperation:
-		return article + " call of " + t.Name
+	case t.Lacks:
+		return "no " + string(t.Kind) + " " + t.Name
 	}
-	return article + " fault " + t.Name
+	return "the " + string(t.Kind) + " " + t.Name
 }

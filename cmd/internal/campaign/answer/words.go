@@ -91,7 +91,7 @@ func (a *Answer) undecided() string {
 	case a.Passed > 0:
 		return fmt.Sprintf("only %s %s and passed, and it asks for at least %d", plural.Of(a.Passed, "run"), a.reachedIt(), a.AtLeast)
 	case a.Ends.Known == a.Reached:
-		return fmt.Sprintf("every run that %s ended in a known failure, or went past one (%d of %d)", a.reachedIt(), a.Reached, a.Runs)
+		return fmt.Sprintf("every run that %s ended in a known failure, or went past one: %d of %s", a.reachedIt(), a.Reached, plural.Of(a.Runs, "run"))
 	}
 	return fmt.Sprintf("no run that %s has passed: %s", a.reachedIt(), strings.Join(a.otherEnds(""), ", "))
 }
@@ -140,14 +140,15 @@ func (a *Answer) SharedText() string {
 		return ""
 	}
 	var list []string
+	unit := " of all runs"
 	for _, t := range a.Shared {
-		list = append(list, fmt.Sprintf("%v (%d %%)", t, 100*t.Runs/a.Runs))
+		list, unit = append(list, fmt.Sprintf("%v (%d %%%s)", t, 100*t.Runs/a.Runs, unit)), ""
 	}
 	runs := "furthest runs"
 	if a.Furthest == a.Reached && !a.Never {
 		runs = "runs that reached it"
 	}
-	return fmt.Sprintf("all %d %s have, unlike many others: %s", a.Furthest, runs, strings.Join(list, ", "))
+	return fmt.Sprintf("all %d %s have %s", a.Furthest, runs, strings.Join(list, ", "))
 }
 
 // Advice returns what to do about the answer, and the reason. Both are "" if nothing is amiss.
@@ -160,7 +161,7 @@ func (a *Answer) Advice() (remedy, reason string) {
 		return a.decide(), a.undecided()
 	case blocked != nil && a.Suspicion && a.Answer == verdict.NotReached:
 		index := slices.IndexFunc(a.Stages, func(s Stage) bool { return s.Runs == 0 })
-		return blocked.Remedy, fmt.Sprintf("at stage %d, %s, %s", index+1, blocked.Text, blocked.Cause)
+		return blocked.Remedy, fmt.Sprintf("at stage %d (%s), %s", index+1, blocked.Text, blocked.Cause)
 	case blocked != nil && !a.Suspicion:
 		return blocked.Remedy, fmt.Sprintf("at %s, %s", blocked.Text, blocked.Cause)
 	case a.Answer == verdict.NotReached: // only runs that were not counted have reached it

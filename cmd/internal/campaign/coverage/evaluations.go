@@ -45,10 +45,10 @@ func (v *Coverage) Evaluations(questions []funnel.Question) progress.Evaluations
 // isEvaluated reports whether a check has had something to judge. A suspicion of one stage has that if its place comes,
 // and any other if it is begun.
 func isEvaluated(item *cover.Item) bool {
-	if item.Group != "" { // a sample in no bin counts too
-		return slices.ContainsFunc(item.Bins, func(b cover.Bin) bool { return b.Hits > 0 })
+	if !item.IsSuspicion() {
+		return item.WasVisited()
 	}
-	if stages := item.Stages(); item.IsSuspicion() && len(stages) == 1 {
+	if stages := item.Stages(); len(stages) == 1 {
 		return stages[0].Came > 0 || len(stages[0].Conditions) == 0
 	}
 	return !item.Vacuous()
