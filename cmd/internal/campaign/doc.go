@@ -28,7 +28,8 @@
 //	folder    the campaign directory, and the failures in it
 //	progress  the record of a search so far, and its verdict
 //	advice    what each annotation has found, for -why
-//	tested    the code and the goals that no run has reached
+//	answer    what has become of each goal, and why
+//	tested    the code and the bins that no run has reached
 //	process   starts the target, and talks to it
 //	meter     where the CPU time has gone
 //	death     reads why a process has died

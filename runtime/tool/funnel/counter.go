@@ -37,6 +37,7 @@ type tally struct {
 	due     wire.Funnel // since the last call of Take
 	deepest Depth       // of all runs
 	shared  []uint64    // the due runs of that depth with each trait
+	origins []int       // of those runs
 	best    uint64      // the rank of the nearest run
 }
 
@@ -108,6 +109,7 @@ type Ending struct {
 	Class  verdict.Class // Known also if the run has gone past a known failure
 	Key    string        // of its failure
 	Traits []wire.Trait
+	Origin uint64               // the same for runs that vary one another
 	Size   int                  // in any unit, to prefer short runs
 	Keep   func() *wire.Outcome // returns the run with its input; nil if it is no example
 }
@@ -120,7 +122,7 @@ func (c *Counter) End(e Ending) (isNews bool) {
 	c.all = countEach(c.all, traits)
 	for i := range c.tallies {
 		t := &c.tallies[i]
-		t.countDepth(traits)
+		t.countDepth(traits, int(e.Origin%mostOrigins))
 		passes := t.countEnding(&e)
 		isNews = t.keepNearest(&e, passes) || isNews
 		t.depth, t.hasDropped = 0, false
@@ -128,13 +130,19 @@ func (c *Counter) End(e Ending) (isNews bool) {
 	return isNews
 }
 
-func (t *tally) countDepth(traits []int) {
+// mostOrigins bounds the origins that are told apart. So many are enough to rule out chance.
+const mostOrigins = 127
+
+func (t *tally) countDepth(traits []int, origin int) {
 	t.due.Level(int(t.depth)).Runs++
 	if t.depth > t.deepest {
-		t.deepest, t.shared = t.depth, nil
+		t.deepest, t.shared, t.origins = t.depth, nil, nil
 	}
 	if t.depth == t.deepest && t.depth > 0 {
 		t.shared = countEach(t.shared, traits)
+		if !slices.Contains(t.origins, origin) {
+			t.origins = append(t.origins, origin)
+		}
 	}
 }
 
@@ -192,12 +200,13 @@ func (c *Counter) Take() *wire.Funnels {
 	c.runs, c.all = 0, nil
 	for i := range c.tallies {
 		t := &c.tallies[i]
-		if t.shared != nil {
-			t.due.Level(int(t.deepest)).Traits = c.traits.counts(t.shared)
+		if t.origins != nil {
+			deepest := t.due.Level(int(t.deepest))
+			deepest.Traits, deepest.Origins = c.traits.counts(t.shared), t.origins
 		}
 		t.due.Name = t.Name
 		due.Each = append(due.Each, t.due)
-		t.due, t.shared = wire.Funnel{}, nil
+		t.due, t.shared, t.origins = wire.Funnel{}, nil, nil
 	}
 	return due
 }

@@ -23,8 +23,9 @@ type Level struct {
 	Depth int `sum:"key"`
 	Runs  uint64
 
-	// Traits are counted only while a process knows no deeper level, so only those of the deepest are complete.
-	Traits []TraitCount `json:",omitempty"`
+	// These are counted only while a process knows no deeper level, so only those of the deepest are complete.
+	Traits  []TraitCount `json:",omitempty"`
+	Origins []int        `json:",omitempty"` // a set of small hashes; runs that vary one another have the same
 }
 
 // Ends counts runs by how they have ended.

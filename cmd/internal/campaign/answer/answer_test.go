@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -52,7 +53,9 @@ func answerTo(isNever bool, found []Found, all ...runs) Answer {
 				c.Hit(bin)
 				item.Bins[bin].Hits++
 			}
-			c.End(r.end)
+			end := r.end
+			end.Origin = cmp.Or(end.Origin, s.Counts.Runs)
+			c.End(end)
 			counts.Add(&s.Counts, c.Take())
 		}
 	}
@@ -76,7 +79,7 @@ func TestHeadline(t *testing.T) {
 		{answerTo(false, nil), "not reached: 0 of 0 runs reached it; none passed stage 1 of 2"},
 		{answerTo(false, nil, runs{3, begins, passes}), "not reached: 0 of 3 runs reached it; 3 passed stage 1 of 2"},
 		{answerTo(false, nil, runs{2, whole, passes}, runs{1, whole, known}, runs{4, nil, passes}), "held: 2 of 7 runs reached it and passed; 1 more met a known failure"},
-		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 had checks that were excused or not decided"},
+		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 did not get through all checks"},
 		{answerTo(false, nil, runs{2, whole, fails}), "inconclusive: every run that reached it ended in a known failure, or went past one: 2 of 2 runs"},
 		{answerTo(false, lost, runs{2, whole, passes}, runs{1, whole, fails}), "breaks: a run that reached it fails with lost; 2 others passed"},
 		{answerTo(false, lostAfterShrink, runs{1, whole, fails}), "breaks: a run that reached it fails with lost (which fails without it too)"},
@@ -123,5 +126,9 @@ func TestSharedTraits(t *testing.T) {
 		if got := a.SharedText(); got != want {
 			t.Errorf("%d runs: got %q, want %q", n, got, want)
 		}
+	}
+	variations := runs{20, []uint32{began}, funnel.Ending{Traits: []wire.Trait{off, put}, Origin: 7}}
+	if a := answerTo(false, nil, append(others, variations)...); len(a.Shared) > 0 {
+		t.Errorf("the variations of one run: %s", a.SharedText())
 	}
 }

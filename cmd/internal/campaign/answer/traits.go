@@ -15,8 +15,8 @@ type Trait struct {
 	Runs  uint64 // of the whole search that are like them in this
 }
 
-// A trait is named only if at least fewRuns share it, if as many arbitrary runs would do so with less than the
-// probability byChance, and if more than one in fewOthers of the other runs differs.
+// A trait is named only if at least fewRuns unrelated runs share it, if as many arbitrary runs would do so with less
+// than the probability byChance, and if more than one in fewOthers of the other runs differs.
 const (
 	fewRuns    = 5
 	byChance   = 0.001
@@ -26,7 +26,8 @@ const (
 
 // sharedTraits returns what sets the runs of a level apart from the others, the rarest first.
 func sharedTraits(all *wire.Funnels, level wire.Level) (shared []Trait) {
-	if level.Runs < fewRuns {
+	unrelated := uint64(len(level.Origins)) // the variations of one run share all that it has, needed or not
+	if unrelated < fewRuns {
 		return nil
 	}
 	inLevel := map[wire.Trait]uint64{}
@@ -45,7 +46,7 @@ func sharedTraits(all *wire.Funnels, level wire.Level) (shared []Trait) {
 			continue
 		}
 		othersDiffer := (all.Runs-t.Runs)*fewOthers > all.Runs-level.Runs
-		if othersDiffer && chanceOfSharing(level.Runs, t.Runs, all.Runs) < byChance {
+		if othersDiffer && chanceOfSharing(unrelated, t.Runs, all.Runs) < byChance {
 			shared = append(shared, t)
 		}
 	}

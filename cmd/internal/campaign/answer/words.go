@@ -104,7 +104,7 @@ func (a *Answer) otherEnds(word string) (parts []string) {
 		}
 	}
 	add(a.Ends.Known, "met a known failure")
-	add(a.Ends.Excused, "had checks that were excused or not decided")
+	add(a.Ends.Excused, "did not get through all checks")
 	add(a.Ends.Dropped, "had too many attempts to follow all")
 	add(a.Ends.Failed, "failed")
 	return parts
@@ -187,7 +187,7 @@ func (a *Answer) decide() string {
 	case e.Known:
 		return "fix the known failure, or word the goal so that a run can reach it without that"
 	case e.Excused:
-		return "let such runs get through their checks; the account says what was excused or tolerated"
+		return "search longer with -goal, and see what the account lists as excused, tolerated or not decided"
 	}
 	return "let its stages keep fewer values, or forbid a place that ends old attempts"
 }

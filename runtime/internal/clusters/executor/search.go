@@ -203,6 +203,7 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 		return s.editor.outcome, nil
 	}
 	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Mutator
+	o.Origin = r.Scenario.Seed
 	for _, f := range r.Finds {
 		o.Finds = append(o.Finds, run.Find{For: f.For, Input: f.Scenario.Format()})
 	}

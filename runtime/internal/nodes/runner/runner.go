@@ -111,7 +111,12 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 
 // notePassed stores the known failures and the traits of the latest run in o. Defer it, because the run may go on to
 // a panic.
-func (r *Runner) notePassed(o *run.Outcome) { o.Passed, o.Traits = r.world.Passed, r.listTraits() }
+func (r *Runner) notePassed(o *run.Outcome) {
+	o.Passed, o.Traits = r.world.Passed, r.listTraits()
+	if r.search != nil {
+		o.Origin = r.search.Course.Seed
+	}
+}
 
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
