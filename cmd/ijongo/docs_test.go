@@ -53,18 +53,33 @@ func TestGuideToInstrumenting_Slow(t *testing.T) {
 // TestGuideToGoals_Slow follows the guide in a copy of the example, with very short searches.
 func TestGuideToGoals_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	const setup = `env CGO_ENABLED=
-mkdir m/examples
-exec sh -c 'cp -R "$ROOT/examples/hashicorp-raft" m/examples && chmod -R u+w m'
-rm m/examples/hashicorp-raft/.ijongo m/examples/hashicorp-raft/testdata
-exec go -C m/examples/hashicorp-raft mod edit -replace github.com/ijongo/ijongo/runtime=$ROOT/runtime
-exec git init -q m`
 	t.Parallel()
 	edits := []string{
 		"-time 5m", "-execs 4 -workers 1 -seed 1 -timeout 10m",
 		"no server leads'", "no server leads|two servers have'", // so few runs lose no machine, which that check needs
 	}
+	setup := "env CGO_ENABLED=\n" + cloneOf("hashicorp-raft")
 	walk{page: "guides/goals.md", commands: 9, setup: setup, edits: edits, matches: resembles}.run(t)
+}
+
+// TestGuideToSuspicions_Slow gets the three answers in a copy of the example, and replays the failure after its fix.
+func TestGuideToSuspicions_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	t.Parallel()
+	edits := []string{
+		"-execs 300", "-execs 300 -workers 1 -seed 1",
+		"never' .", "never' -execs 100000 -workers 1 -seed 1 -shrink 5s .",
+	}
+	walk{page: "guides/suspicions.md", commands: 5, setup: cloneOf("etcd-raft"), edits: edits, matches: resembles}.run(t)
+}
+
+// cloneOf returns the lines of a script that set up a repository with a copy of one example.
+func cloneOf(example string) string {
+	return strings.ReplaceAll(`mkdir m/examples
+exec sh -c 'cp -R "$ROOT/examples/NAME" m/examples && chmod -R u+w m'
+rm m/examples/NAME/.ijongo m/examples/NAME/testdata
+exec go -C m/examples/NAME mod edit -replace github.com/ijongo/ijongo/runtime=$ROOT/runtime
+exec git init -q m`, "NAME", example)
 }
 
 // A walk does what a page tells its reader to do, block by block. The info string of a fenced block says what it is:
@@ -125,7 +140,7 @@ func (w walk) follow(ts *testscript.TestScript, _ bool, args []string) {
 
 var shellAssignment = regexp.MustCompile(`^(?:export )?(\w+)=(\S+|'[^']*')$`)
 
-// enter runs a command. It has to exit with 1 if the page shows a failure, and otherwise with 0.
+// enter runs a command. It has to exit with the code of the verdict that the page shows.
 func (w walk) enter(ts *testscript.TestScript, command, shown string) {
 	ts.Logf("$ %s", command)
 	if dir, ok := strings.CutPrefix(command, "cd "); ok {
@@ -139,6 +154,8 @@ func (w walk) enter(ts *testscript.TestScript, command, shown string) {
 	code, want := exitCodeOf(ts, "sh", "-c", "{ "+command+"; } 2>&1"), 0
 	if strings.Contains(shown, "--- FAIL") {
 		want = 1
+	} else if strings.Contains(shown, "ijongo: inconclusive") {
+		want = 2
 	}
 	if code != want || !w.matches(shown, strings.TrimSuffix(ts.ReadFile("stdout"), "\n")) {
 		ts.Fatalf("%s: exit code %d and the output above; want %d and\n%s", command, code, want, shown)
