@@ -187,7 +187,7 @@ func TestExcerpts(t *testing.T) {
 		examples       []string
 	}{
 		{"README.md", "go", 2, []string{"first/fuzz_test.go", "first/node_test.go"}},
-		{"docs/guides/dependencies.md", "go", 7, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "dependencies/s3_test.go", "dependencies/kafka_test.go", "mysql/harness_test.go"}},
+		{"docs/guides/dependencies.md", "go", 3, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "mysql/harness_test.go"}},
 		{"docs/reference/failures.md", "text", 1, []string{"../docs/found/etcd-raft-elected-twice/report.md"}},
 	} {
 		var source strings.Builder
