@@ -107,16 +107,17 @@ func (p *Progress) String() string {
 	return fmt.Sprintf("no run passes stage %d of %d of %s, %q%s", n+1, len(p.stages), p.Name, p.stages[n].Text, search)
 }
 
-// IsTested reports whether the runs still test the suspicion. They have to pass its first stage, unless that is the only
-// one. The first stage that they do not pass has to be the last of several, or one whose code still runs.
+// IsTested reports whether the runs still test the suspicion. The first stage that they do not pass has to be the last
+// of several, or one whose code still runs. If it is the first of several, only its last condition may be false.
 func (p *Progress) IsTested() (bool, error) {
 	n := p.Passed()
 	isLast := n >= len(p.stages)-1
 	switch {
 	case n > 0 && isLast:
 		return true, nil
-	case n == 0 && !isLast:
-		return false, nil
+	case n == 0 && !isLast: // it may be the bug's cause, such as "leads before its term is written"
+		conditions := p.stages[0].Missed
+		return len(conditions) > 0 && p.hit[conditions[len(conditions)-1].Bin], nil
 	}
 	lost := p.stages[n]
 	if slices.ContainsFunc(slices.Concat(lost.Missed, lost.Ended), func(r ijon.Reason) bool { return p.hit[r.Bin] }) {
