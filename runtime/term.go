@@ -114,5 +114,9 @@ func (t *Term) margin(p *Passage, kept *[MaxKept]uint64) uint64 {
 	if t.Op == TermDiffers || !isInteger(gap) { // two hashes are never close
 		return NoMargin
 	}
-	return margin(gap, bitOf(t.Op == TermLess))
+	const exact = 32 // margins up to this, so that each step of a small count is progress
+	if gap += bitOf(t.Op == TermLess); gap > exact {
+		return exact + margin(gap-exact, 0)
+	}
+	return gap
 }

@@ -3,14 +3,11 @@
 package strike
 
 import (
-	"reflect"
 	"slices"
-	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // This file plays a run of a climb. The run replays a way to some stage, acts there, and gets a short tail of steps.
@@ -18,11 +15,10 @@ import (
 
 // An ascent is the part of a run that belongs to its climb.
 type ascent struct {
-	*climb              // nil if the run ignores the stages
-	pool      *pool     // from which the run has set out
-	hasWon    bool      // it has got further than the ways of that pool
-	replaying *stageWay // until its end
-	isBrief   bool      // it gets no recovery unless it passes the last stage
+	*climb               // nil if the run ignores the stages
+	firstLevel int       // that of the way with which the run has begun
+	replaying  *stageWay // until its end
+	isBrief    bool      // it gets no recovery unless it passes the last stage
 
 	due         bool          // the run has made progress, and has yet to act
 	dueAt       int           // the node that has made it
@@ -38,9 +34,8 @@ func (s *Search) beginAscent(c *climb) error {
 	if s.uses.restarts {
 		c.restartIfDue()
 	}
-	p := s.choosePool(c)
-	p.tries++
-	s.run.ascent = ascent{climb: c, pool: p, used: s.used[:0], isBrief: s.uses.shortcuts && !s.chance(recoveryShare)}
+	p := s.choosePool(&c.levels[s.chooseLevel(c)])
+	s.run.ascent = ascent{climb: c, used: s.used[:0], isBrief: s.uses.shortcuts && !s.chance(recoveryShare)}
 	if len(p.ways) == 0 {
 		s.copyMixture(0)
 		err := s.begin()
@@ -54,6 +49,7 @@ func (s *Search) beginAscent(c *climb) error {
 	if isVariation {
 		w = s.chooseAncestor(w)
 	}
+	s.run.firstLevel = w.grade.level
 	s.copyMixture(w.grade.level)
 	s.setCourse(&w.course)
 	s.run.length = s.drawTail()
@@ -68,75 +64,8 @@ func (s *Search) beginAscent(c *climb) error {
 	return nil
 }
 
-// chooseAncestor returns a way that has led to w. The run will take further steps there, and then repeat the rest of w. So it
-// finds a bug that needs something between two stages which the suspicion does not name.
-func (s *Search) chooseAncestor(w *stageWay) *stageWay {
-	r := &s.run
-	r.varies = true
-	for len(r.lineage) == 0 || w.parent != nil && s.chance(0.6) {
-		r.lineage, w = append(r.lineage, w), w.parent
-	}
-	return w
-}
-
 func (s *Search) drawTail() int {
 	return int(s.logUniform(leastStageTail, mostStageTail))
-}
-
-// waysBeyond returns the pool of the ways that have got to the level after some level, or nil if there are none.
-func (c *climb) waysBeyond(level int) *pool {
-	if level+1 == len(c.levels) || len(c.levels[level+1].first.ways) == 0 {
-		return nil
-	}
-	return &c.levels[level+1].first
-}
-
-// copyMixture sometimes takes the mixture of a run that has got beyond a level.
-func (s *Search) copyMixture(level int) {
-	if p := s.run.waysBeyond(level); p != nil && s.uses.learning && s.chance(0.5) {
-		s.run.mixture = oneOf(s.random, p.ways...).mixture
-	}
-}
-
-// editCourse drops some steps of a way, or draws two of its settings again. So the ways of a pool become shorter, and
-// differ in more than their ends.
-func (s *Search) editCourse() {
-	c := &s.Course
-	if len(c.Steps) == 0 || s.chance(0.2) {
-		s.redrawSettings()
-		return
-	}
-	for range 1 + s.Intn(3) {
-		from := s.Intn(len(c.Steps) + 1)
-		to := min(from+1+s.Intn(len(c.Steps)/4+1), len(c.Steps))
-		kept := slices.DeleteFunc(c.Steps[from:to], func(t course.Step) bool { return !t.IsCue() || t.Verb == course.Wait && s.chance(0.5) })
-		c.Steps = slices.Delete(c.Steps, from+len(kept), to)
-	}
-}
-
-// redrawSettings gives two settings of the course new values, unless its steps might then mean something else.
-func (s *Search) redrawSettings() {
-	c := &s.Course
-	before, err := s.world.SpecWith(c.Settings)
-	if err != nil || len(before.Settings) == 0 { // the run reports the error
-		return
-	}
-	settings := slices.Clone(c.Settings)
-	for range 2 {
-		setting := oneOf(s.random, before.Settings...)
-		i := slices.IndexFunc(settings, func(c scenario.Choice) bool { return c.Name == setting.Name })
-		if _, isFixed := s.world.FixedValue(setting); !isFixed && i >= 0 {
-			settings[i].Value = oneOf(s.random, setting.Values...)
-		}
-	}
-	if after, err := s.world.SpecWith(settings); err == nil && differOnlyInSettings(before.Setup, after.Setup) {
-		c.Settings = after.Choices()
-	}
-}
-
-func differOnlyInSettings(a, b course.Setup) bool {
-	a.Settings, b.Settings = nil, nil
-	return reflect.DeepEqual(a, b)
 }
 
 // Advance learns that a node has taken the run further along a suspicion.
@@ -160,14 +89,18 @@ func (s *Search) Advance(a ijon.Advance, node int) {
 	}
 	r := &s.run
 	isTurn := r.climb == c
+	if r.isBrief && c.isComplete() && c.reached < enoughReached { // the answer to that suspicion needs the checks
+		r.isBrief = false
+		s.limitAscent()
+	}
 	if w := r.replaying; isTurn && w != nil {
 		if g == w.grade && s.world.Tally.Tasks >= w.tasks {
 			s.endReplay()
 		}
 		return
 	}
-	if isTurn {
-		s.noteProgress(g, isNewLevel)
+	if isTurn && isNewLevel {
+		s.leaveLevel(g.level-1, true)
 	}
 	isKept := s.keepStageWay(c, node, isNewLevel)
 	hasStepsLeft := len(s.Course.Steps) > s.world.Tally.Events+3 // of an edited way
@@ -183,7 +116,7 @@ func (s *Search) Advance(a ijon.Advance, node int) {
 }
 
 // mayAbandon reports whether the run is to end without its recovery, unless it gets further.
-func (a *ascent) mayAbandon() bool { return a.isBrief && a.progress.level < len(a.Stages) }
+func (a *ascent) mayAbandon() bool { return a.isBrief && !a.isComplete() }
 
 // limitAscent lets a brief run end with its tail, even in the middle of a long wait.
 func (s *Search) limitAscent() {
@@ -268,17 +201,6 @@ func (s *Search) appendDue(steps []course.Step, v victim) []course.Step {
 	return steps
 }
 
-// appendQueued appends the next queued step. One without a verb stands for a strike.
-func (s *Search) appendQueued(steps []course.Step, v victim) []course.Step {
-	r := &s.run
-	next := r.queued[0]
-	r.queued = r.queued[1:]
-	if next.Verb == course.Nothing {
-		return s.appendStrike(steps, v)
-	}
-	return append(steps, next)
-}
-
 func (s *Search) appendStrike(steps []course.Step, v victim) []course.Step {
 	if s.uses.parts && s.chance(partsShare) {
 		steps = s.appendParts(steps, v)
@@ -286,76 +208,6 @@ func (s *Search) appendStrike(steps []course.Step, v victim) []course.Step {
 		steps = s.appendAction(steps, s.drawAction(), v)
 	}
 	return s.addLieToStrike(steps, v.node)
-}
-
-// queueRepetition sometimes queues the steps that have led beyond the run's level in another run, and reports
-// whether it has. The node that had made the latest progress there is exchanged with the victim.
-func (s *Search) queueRepetition(v victim) bool {
-	r := &s.run
-	var w *stageWay
-	omitted := 0.0
-	if n := len(r.lineage); n > 0 {
-		w, r.lineage = r.lineage[n-1], r.lineage[:n-1]
-	} else if p := r.waysBeyond(r.progress.level); p != nil && s.uses.repetitions && s.chance(repetitionShare) {
-		w, omitted = s.chooseFrom(p), 0.1
-	} else {
-		return false
-	}
-	pair := course.Set(0)
-	if w.parent != nil {
-		pair = course.Only(w.parent.node) ^ course.Only(v.node)
-	}
-	setup := s.setup()
-	exchange := func(nodes course.Set) course.Set {
-		if (nodes & pair).Len() == 1 {
-			nodes ^= pair
-		}
-		return nodes & course.AllOf(setup.Nodes)
-	}
-	hasSameSettings := slices.Equal(w.course.Settings, s.Course.Settings)
-	var it course.Set
-	for i, t := range w.course.Steps {
-		if t.Verb == course.When {
-			it = t.Nodes
-		}
-		if i < w.since || t.Verb == course.When || s.chance(omitted) {
-			continue
-		}
-		t.Resolve(it, course.AllOf(setup.Nodes))
-		hadNodes, hadReceivers := t.Nodes != 0, t.To != 0
-		t.Nodes, t.To = exchange(t.Nodes), exchange(t.To)
-		lacksNodes := hadNodes && t.Nodes == 0 || hadReceivers && t.To == 0
-		t.AtVisit = t.AtVisit && len(r.queued) == 0 && v.afterTrigger && t.Nodes == course.Only(v.node)
-		if t.AtVisit {
-			t.Nodes, t.NodesAre = 0, course.It
-		}
-		isLateDelay := t.Verb == course.Delay && !t.AtVisit
-		if !lacksNodes && !isLateDelay && (hasSameSettings || s.suits(&t)) {
-			r.queued = append(r.queued, t)
-		}
-	}
-	if r.varies {
-		r.varies = false
-		added := []course.Step{{Verb: course.Nothing}, {Verb: course.Wait, Time: wholeMilliseconds(time.Duration(1+s.Intn(3)) * s.world.Latency())}}
-		at := s.Intn(len(r.queued) + 1)
-		if at == 0 && len(r.queued) > 0 && r.queued[0].AtVisit {
-			at = 1
-		}
-		r.queued = slices.Insert(r.queued, at, added[:1+s.Intn(2)]...)
-	}
-	r.queuedTasks = w.tasks
-	if w.parent != nil {
-		r.queuedTasks = max(w.tasks-w.parent.tasks, 0)
-	}
-	s.limitAscent()
-	return len(r.queued) > 0
-}
-
-// suits reports whether the current settings allow a step that was drawn under others.
-func (s *Search) suits(t *course.Step) bool {
-	ops := s.setup().Ops
-	lacksCall := t.Verb == course.Do && (t.Op >= len(ops) || t.Args >= ops[t.Op].Combinations())
-	return !lacksCall && !t.Verb.IsLie() && s.allows(t)
 }
 
 // nextInAscent appends the next steps, and reports whether it has decided them. Otherwise they are random.
@@ -398,13 +250,16 @@ func (s *Search) endClimbs() {
 	r := &s.run
 	cost := float64(s.world.Tally.Tasks + stageOverhead)
 	s.played += cost
+	for _, c := range s.climbs {
+		if c != nil && c.isComplete() && s.world.Tally.NoVerdict == "" {
+			c.reached++
+		}
+	}
 	if r.climb == nil {
 		return
 	}
 	s.climbed += cost
 	r.spent += cost / r.weight()
-	if r.progress.level == len(r.Stages) {
-		r.reached++
-	}
-	s.noteEnd()
+	s.leaveLevel(r.progress.level, false)
+	s.used = r.used
 }

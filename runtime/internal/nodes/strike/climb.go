@@ -20,7 +20,7 @@ type climb struct {
 	levels []level // from 0 to the number of stages
 
 	spent   float64 // tasks, each divided by the weight that the climb had then
-	reached int     // runs that have passed the last stage
+	reached int     // runs that have passed the last stage, and have gone on to their checks
 
 	restarts, runs int // the runs are those since the latest restart
 
@@ -44,15 +44,16 @@ type level struct {
 	ranked pool // each ends at the best value so far of the stage's max or min
 	near   pool // each ends at the narrowest miss so far of the next stage
 
+	odds         // since the latest restart
 	leads  tally // what has led on from the level
 	shared int   // ways that other workers have been given
 }
 
 // A pool has ways of the same grade.
 type pool struct {
-	grade       grade
-	ways        []*stageWay
-	tries, wins float64 // the runs that have begun here, and those that have got further
+	grade grade
+	ways  []*stageWay
+	tries float64 // runs that have begun here
 }
 
 // A stageWay is the beginning of an earlier run, up to its progress along a suspicion.
@@ -85,6 +86,9 @@ func newClimbs(goal string) (climbs []*climb) {
 	return climbs
 }
 
+// isComplete reports whether the current run has passed the last stage.
+func (c *climb) isComplete() bool { return c.progress.level == len(c.Stages) }
+
 // weight is the share of the turns that a climb gets. It falls once many runs have reached the suspicion.
 func (c *climb) weight() float64 {
 	return float64(max(c.Weight, 1)) / (1 + float64(c.reached)/oftenReached)
@@ -102,9 +106,9 @@ func (s *Search) chooseClimb() (chosen *climb) {
 			chosen = c
 		}
 	}
-	share := s.climbingShare
-	if s.config.Goal == "" {
-		share *= min(weights, 1)
+	share := s.climbingShare * min(weights, 1)
+	if s.config.Goal != "" {
+		share = max(share, leastGoalShare)
 	}
 	if s.climbed >= share*s.played {
 		return nil
@@ -124,7 +128,7 @@ func (c *climb) restartIfDue() {
 	c.runs = 0
 	for i := range c.levels {
 		l := &c.levels[i]
-		l.first, l.ranked, l.near = pool{}, pool{}, pool{}
+		*l = level{leads: l.leads, shared: l.shared}
 	}
 }
 
@@ -140,34 +144,41 @@ func luby(n int) int {
 	return luby(n - period/2)
 }
 
-// choosePool returns the pool from which the next run begins. That of level 0 has no ways, and means a new run. A pool
-// from which few runs have got further is preferred, since the others already supply the pool above them.
-func (s *Search) choosePool(c *climb) *pool {
-	var pools []*pool
+// chooseLevel returns the level at which the next run begins. Level 0 means a new run. A level from which few runs have got
+// further is preferred, since the others already supply the level above them.
+func (s *Search) chooseLevel(c *climb) int {
 	s.wayWeights = s.wayWeights[:0]
-	add := func(p *pool, factor float64) {
-		weight := math.Sqrt((p.tries + 10) / (p.wins + 1))
-		if p != &c.levels[0].first { // a few ways may all lead nowhere
-			weight = min(weight, 6*math.Sqrt(float64(len(p.ways))))
-		}
-		pools, s.wayWeights = append(pools, p), append(s.wayWeights, factor*weight)
-	}
+	below := 0.0
 	for i := range c.levels {
 		l := &c.levels[i]
-		add(&l.first, 1)
-		add(&l.ranked, 1)
-		if l.leads.all.wins == 0 { // a miss is worth less than what has led on
-			add(&l.near, nearWeight)
+		weight := math.Sqrt((l.tries + 10) / (l.wins + 1))
+		if i > 0 { // a few ways may all lead nowhere
+			weight = min(weight, 6*math.Sqrt(float64(len(l.first.ways))))
 		}
-	}
-	// No run gets beyond the last level. Its ways soon show whether they fail, so new ones are worth as much.
-	last := slices.Index(pools, &c.levels[len(c.levels)-1].first)
-	below := 0.0
-	for _, weight := range s.wayWeights[:last] {
+		if i == len(c.Stages) { // no run gets further, and a way soon shows whether it fails
+			weight = min(weight, 1*below)
+		}
 		below += weight
+		s.wayWeights = append(s.wayWeights, weight)
 	}
-	s.wayWeights[last] = min(s.wayWeights[last], 1*below)
-	return pools[s.weightedIndex(s.wayWeights)]
+	return s.weightedIndex(s.wayWeights)
+}
+
+// choosePool returns a pool of a level. One with a finer grade is preferred while that grade is new, because it may be a
+// step of a quantity that builds up.
+func (s *Search) choosePool(l *level) *pool {
+	weight := func(p *pool) float64 {
+		switch {
+		case len(p.ways) == 0:
+			return 0
+		case p.tries < freshTries:
+			return freshWeight
+		}
+		return staleWeight
+	}
+	p := []*pool{&l.first, &l.ranked, &l.near}[s.weightedIndex([]float64{1, weight(&l.ranked), weight(&l.near)})]
+	p.tries++
+	return p
 }
 
 // chooseFrom returns a way of a pool that has some.
@@ -187,7 +198,7 @@ func (c *climb) poolFor(g grade, isNewLevel bool) *pool {
 	switch {
 	case isNewLevel:
 		return &l.first
-	case g.distance > 0 && l.leads.all.wins > 0:
+	case g.distance > 0 && l.wins > 0: // a miss is worth less than a way that has led on
 		return nil
 	case g.distance == 0:
 		p, order = &l.ranked, cmp.Compare(g.rank, l.ranked.grade.rank)

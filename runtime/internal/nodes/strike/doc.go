@@ -18,8 +18,21 @@
 //
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
 //
+// Suspicions have a search of their own, which gets most runs if there are any; see below.
+//
 // Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.
 // No choice depends on time, so a seed and a number of runs repeat a search.
+//
+// # Suspicions
+//
+// A bug that needs several rare steps in a row is reached one step at a time, as in multilevel splitting. Each suspicion
+// has a climb, which keeps several ways to each of its stages (climb.go). A run of a climb replays a way, strikes at its
+// end with a few parts (parts.go), and goes on briefly (ascent.go). It may also repeat the steps that have led on from
+// that stage in another run (repeat.go). Most runs that do not pass the last stage are abandoned before their recovery.
+// The search learns which settings and parts lead on from each stage (leads.go).
+//
+// The climbs take turns by their cost. Some runs always ignore the stages, because a suspicion may be wrong. Those runs
+// and the entries of the corpus leave ways too, which is how workers and shards share theirs.
 //
 // # Long faults and rejected calls
 //
@@ -46,8 +59,8 @@
 //   - Many runs repeat a few favorite actions, because real bugs often need the same operation or fault twice.
 //   - Runs are short, because a bug is no more likely late in a run than early. Still shorter runs gain nothing.
 //   - A run that strikes costs more than a random one. For a bug whose steps need no exact moment, that is a pure loss.
-//   - A strike at a state stalls a callback only once the node has returned, so it misses work that the same call has
-//     queued. Stalling at the visit reaches such bugs a little more often, but has not been shown to find them sooner.
+//   - Outside a climb, a strike at a state stalls a callback only once the node has returned, so it misses work that the
+//     same call has queued. Stalling at the visit reaches such bugs more often, but has not been shown to find them sooner.
 //   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
 //     shown to find bugs sooner.
 //   - The search does not count pairs of states, prefer the leader's visits, act when nothing is visited, or end a run

@@ -66,40 +66,20 @@ func (t *tally) triesWith(c choice) float64 {
 	return 0
 }
 
-// noteProgress counts the progress of the run in its climb.
-func (s *Search) noteProgress(g grade, isNewLevel bool) {
+// leaveLevel counts the run at a level, which it gets beyond or at which it ends.
+func (s *Search) leaveLevel(level int, hasWon bool) {
 	r := &s.run
-	from := r.pool.grade
-	if len(r.pool.ways) > 0 {
-		from = r.pool.ways[0].grade
+	if level >= r.firstLevel { // an edited way passes the levels below its own again
+		for _, setting := range s.Course.Settings {
+			r.used = append(r.used, choice{setting: setting})
+		}
+		l := &r.levels[level]
+		l.note(hasWon)
+		l.leads.note(r.used, hasWon)
+		if hasWon {
+			l.near = pool{}
+		}
 	}
-	if !isNewLevel || g.level <= from.level {
-		return
-	}
-	if !r.hasWon {
-		r.hasWon = true
-		r.pool.wins++
-	}
-	if g.level > from.level+1 { // the run has also been a try of the level in between
-		p := &r.levels[g.level-1].first
-		p.tries++
-		p.wins++
-	}
-	s.noteChoices(g.level-1, true)
-}
-
-// noteEnd counts a run of a climb that has got no further.
-func (s *Search) noteEnd() {
-	s.noteChoices(s.run.progress.level, false)
-	s.used = s.run.used
-}
-
-func (s *Search) noteChoices(level int, hasWon bool) {
-	r := &s.run
-	for _, setting := range s.Course.Settings {
-		r.used = append(r.used, choice{setting: setting})
-	}
-	r.levels[level].leads.note(r.used, hasWon)
 	r.used = r.used[:0]
 }
 

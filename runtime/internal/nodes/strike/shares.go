@@ -141,15 +141,21 @@ const (
 	goalClimbingShare  = 0.85
 	placeClimbingShare = 0.5 // if the goal has only covers, which the other runs seek too
 	usualClimbingShare = 0.66
+	leastGoalShare     = 0.5 // however often the goal has held
 
-	oftenReached = 1000 // runs, after which a suspicion gets half as many turns
-	oftenHeld    = 50   // runs, after which a value of a setting is drawn half as often
-	restartRuns  = 500  // the shortest period between two restarts
+	oftenReached  = 1000 // runs, after which a suspicion gets half as many turns
+	enoughReached = 100  // runs, after which the runs of other climbs are abandoned although they have reached it
+	oftenHeld     = 50   // runs, after which a value of a setting is drawn half as often
+	restartRuns   = 500  // the shortest period between two restarts
 
 	mostStageWays = 64 // in a pool
 	fewStageWays  = 8  // the number up to which a pool takes ways that a run has not sought
 	sharedWays    = 4  // of each level
-	nearWeight    = 0.3
+	// The weight of a pool of ranked or near ways, beside 1 for the first ways: in its first tries, and later.
+	freshTries  = 30
+	freshWeight = 2.0
+	staleWeight = 0.3
+
 	stageOverhead = 100 // about how many tasks a run costs without its steps
 
 	// The number of tasks lies in these ranges, in a new run and after each progress.
