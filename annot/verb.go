@@ -1,6 +1,9 @@
 package annot
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 // A Verb is the kind of an annotation.
 type Verb string
@@ -136,9 +139,5 @@ func verbNames() []string { return texts(verbs, func(r verbRule) string { return
 
 // texts is the text of each element of a list.
 func texts[T any](list []T, of func(T) string) []string {
-	all := make([]string, len(list))
-	for i, e := range list {
-		all[i] = of(e)
-	}
-	return all
+	return ordered.Map(list, of)
 }

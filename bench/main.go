@@ -43,6 +43,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/figure"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 func main() {
@@ -99,11 +100,11 @@ func run(ctx context.Context, args []string) error {
 		return nil
 	}
 	for _, c := range subcommands() {
-		if words := strings.Fields(c.name); slices.Equal(words, args[:min(len(words), len(args))]) {
+		if words := strings.Fields(c.name); slices.Equal(words, ordered.Head(args, len(words))) {
 			return c.run(ctx, args[len(words):])
 		}
 	}
-	return fmt.Errorf("no command %q\n%s", strings.Join(args[:min(2, len(args))], " "), usage())
+	return fmt.Errorf("no command %q\n%s", strings.Join(ordered.Head(args, 2), " "), usage())
 }
 
 func (c subcommand) run(ctx context.Context, args []string) error {

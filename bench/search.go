@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/figure"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -67,7 +68,7 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 func listFlag(flags *flag.FlagSet, list *[]string, name, usage, choices string) {
 	flags.Func(name, fmt.Sprintf("%s (default %s)\n%s", usage, strings.Join(*list, ","), choices), func(text string) error {
 		*list = strings.Split(text, ",")
-		if len(slices.Compact(slices.Sorted(slices.Values(*list)))) < len(*list) {
+		if len(ordered.Distinct(*list)) < len(*list) {
 			return errors.New("a word is repeated")
 		}
 		return nil

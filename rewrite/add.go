@@ -19,6 +19,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -177,8 +178,7 @@ func (prog *program) checkImports(ctx context.Context) (annot.Errors, error) {
 	if len(paths) == 0 {
 		return nil, nil
 	}
-	slices.Sort(paths)
-	loaded, err := list(ctx, prog.cfg.Dir, false, slices.Compact(paths))
+	loaded, err := list(ctx, prog.cfg.Dir, false, ordered.Distinct(paths))
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // contexts are the ctx directives of a file:
@@ -54,13 +55,7 @@ func (prog *program) contexts(f *file, placed []*annot.Placed) *contexts {
 
 // around is how many contexts of a function are open at an offset.
 func (c *contexts) around(fn ast.Node, offset int) int {
-	n := 0
-	for _, ctx := range c.list {
-		if ctx.Func == fn && ctx.Offset <= offset && offset < ctx.end {
-			n++
-		}
-	}
-	return n
+	return ordered.Count(c.list, func(ctx scope) bool { return ctx.Func == fn && ctx.Offset <= offset && offset < ctx.end })
 }
 
 // level is that of a ctx directive, and 0 for others.

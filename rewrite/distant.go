@@ -7,6 +7,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/determine"
 )
 
@@ -71,7 +72,7 @@ func (prog *program) testedDependencies() []*pkg {
 			}
 		}
 	}
-	all := slices.DeleteFunc(slices.Clone(prog.seeded), func(p *pkg) bool { return !imported[p.Module.Path] })
+	all := ordered.Filter(prog.seeded, func(p *pkg) bool { return imported[p.Module.Path] })
 	likely := slices.DeleteFunc(slices.Clone(all), func(p *pkg) bool { return !isLocal(p.Module) && gocode.IsUtility(p.Module.Path) })
 	if len(likely) == 0 && len(prog.servers()) == 0 {
 		return all

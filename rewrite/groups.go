@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 )
 
@@ -15,7 +16,7 @@ func (prog *program) collect(f *file, placed, typed []*annot.Placed) annot.Error
 	live := func(d *annot.Placed) bool {
 		return (d.Verb == annot.Group || d.IsMember()) && f.regionAt(d.Offset) == nil
 	}
-	of, errs := annot.Groups(slices.DeleteFunc(slices.Clone(placed), func(d *annot.Placed) bool { return !live(d) }))
+	of, errs := annot.Groups(ordered.Filter(placed, live))
 	for i, d := range placed {
 		switch {
 		case !live(d):

@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -55,8 +56,8 @@ func (m *Manifest) guessedStates(written []state) *StandIns {
 		}
 	}
 	// Names can repeat, because a point shares its name with its transitions.
-	added.Suggested = slices.Compact(slices.Sorted(slices.Values(added.Suggested)))
-	added.Packages = slices.Compact(slices.Sorted(slices.Values(added.Packages)))
+	added.Suggested = ordered.Distinct(added.Suggested)
+	added.Packages = ordered.Distinct(added.Packages)
 	return added
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -26,7 +27,7 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 	if !prog.cfg.knowsBinaries() || len(prog.cfg.Programs) == 0 {
 		return []module.Source{{Name: "injected.go", Data: injectedFile("", all, pkgs)}}
 	}
-	inPrograms := slices.DeleteFunc(slices.Clone(pkgs), func(p *pkg) bool { return prog.order[p.ID] == 0 })
+	inPrograms := ordered.Filter(pkgs, func(p *pkg) bool { return prog.order[p.ID] != 0 })
 	return []module.Source{
 		{Name: "injected.go", Data: injectedFile("//go:build !"+goenv.ProgramTag+"\n\n", all, pkgs)},
 		{Name: "program.go", Data: injectedFile("//go:build "+goenv.ProgramTag+"\n\n", prog.injectedInPrograms(), inPrograms)},

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/internal/edit"
@@ -139,12 +140,7 @@ func (c *Config) typed(ctx context.Context, sel *selection, willChange bool) ([]
 	}
 	k := newChecker(c.Compiler, c.Dir)
 	k.merge(sel.listed)
-	var roots []*packages.Package
-	for _, p := range sel.matched {
-		if !isTest(p) || slices.Contains(sel.tested, p.ForTest) {
-			roots = append(roots, p)
-		}
-	}
+	roots := ordered.Filter(sel.matched, func(p *packages.Package) bool { return !isTest(p) || slices.Contains(sel.tested, p.ForTest) })
 	roots = k.want(roots)
 	var missing []string // only their variants for a test are listed
 	for _, path := range others {
@@ -327,7 +323,7 @@ func (prog *program) openForeign(p *pkg) error {
 }
 
 func goFiles(names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.HasSuffix(name, ".go") })
+	return ordered.Filter(names, func(name string) bool { return strings.HasSuffix(name, ".go") })
 }
 
 // loadErrors collects the faults of packages and of what they import.

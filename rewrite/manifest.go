@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
@@ -69,13 +70,8 @@ type Skipped struct {
 }
 
 // SkippedFiles is how many whole files were skipped.
-func (m *Manifest) SkippedFiles() (n int) {
-	for _, s := range m.Skipped {
-		if s.Func == "" {
-			n++
-		}
-	}
-	return n
+func (m *Manifest) SkippedFiles() int {
+	return ordered.Count(m.Skipped, func(s Skipped) bool { return s.Func == "" })
 }
 
 // Annotated is how many annotations the program has, with its suspicions, its groups and

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -136,7 +137,7 @@ func (prog *program) planAwaitedPlaces() {
 // currentFunction returns the function in which to look for a place. If the named function no longer exists, and
 // exactly one function of the package has a place with the same code, the place is taken to have moved there.
 func (prog *program) currentFunction(pkgName, function, code string) string {
-	inPackage := slices.DeleteFunc(slices.Clone(prog.pkgs), func(p *pkg) bool { return p.Name != pkgName })
+	inPackage := ordered.Filter(prog.pkgs, func(p *pkg) bool { return p.Name == pkgName })
 	for _, p := range inPackage {
 		if _, fn := p.function(function); fn != nil {
 			return function

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -50,7 +51,7 @@ func (prog *program) planQuiet(p *pkg, q *annot.Quiet) *annot.Error {
 func (prog *program) quietHint(p *pkg, callee string) string {
 	called := p.callees()
 	method := path.Ext(callee)
-	namesakes := slices.DeleteFunc(slices.Clone(called), func(name string) bool { return path.Ext(name) != method })
+	namesakes := ordered.Filter(called, func(name string) bool { return path.Ext(name) == method })
 	if len(namesakes) > 0 {
 		return "write quiet " + strings.Join(namesakes, " or quiet ")
 	}
@@ -73,8 +74,7 @@ func (p *pkg) callees() (names []string) {
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return ordered.Distinct(names)
 }
 
 // callee returns the spellings of the function that a statement calls, if it is a call that a sidecar can name.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -229,7 +230,7 @@ func (prog *program) loadPackages(ctx context.Context) error {
 	if err := prog.loadTyped(ctx, sel); err != nil {
 		return err
 	}
-	byPath := func(a, b *pkg) int { return strings.Compare(a.ID, b.ID) }
+	byPath := ordered.By(func(a *pkg) string { return a.ID })
 	slices.SortFunc(prog.pkgs, byPath)
 	slices.SortStableFunc(prog.pkgs, prog.byImports)
 	slices.SortFunc(prog.tests, byPath)

@@ -59,8 +59,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 			prog.counted[p.PkgPath] = prog.counted[p.PkgPath] || len(sited) > before
 		}
 	}
-	slices.Sort(prog.harness)
-	prog.harness = slices.Compact(prog.harness)
+	prog.harness = ordered.Distinct(prog.harness)
 	slices.Sort(sited)
 	return sited
 }

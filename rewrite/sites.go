@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/edge"
 	"github.com/ijongo/ijongo/rewrite/internal/site"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -78,7 +79,7 @@ func (prog *program) planSites() error {
 			all = append(all, prog.defaultSites(p)...)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b twins) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(all, ordered.By(twins.rank))
 	all = prog.limitSites(all)
 	// The entries of a package are consecutive, and so are its other sites. Those of test files come last.
 	slices.SortStableFunc(all, func(a, b twins) int {
@@ -101,7 +102,7 @@ func (prog *program) planSites() error {
 		}
 	}
 	// A text alone comes before the same with an ordinal, which would pass for it.
-	for _, s := range slices.SortedStableFunc(slices.Values(prog.cfg.Places), func(a, b scenario.State) int { return cmp.Compare(len(a.Value), len(b.Value)) }) {
+	for _, s := range slices.SortedStableFunc(slices.Values(prog.cfg.Places), ordered.By(func(a scenario.State) int { return len(a.Value) })) {
 		if err := prog.planPlace(s); err != nil && !prog.cfg.Lenient {
 			return err
 		}
@@ -217,7 +218,7 @@ func (prog *program) planPlace(s scenario.State) error {
 	if n > 0 {
 		spots = spots[n-1 : n]
 	}
-	for _, spot := range spots[:min(len(spots), ijon.MaxSites-len(prog.sites))] {
+	for _, spot := range ordered.Head(spots, ijon.MaxSites-len(prog.sites)) {
 		spot.Text, spot.Kind = s.Value, ijon.SiteStatement
 		prog.addSite(s.String(), s.Name, spot)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -35,9 +36,7 @@ func (at origin) IsStage(d *annot.Directive) bool {
 
 // named returns the annotations that the user has written with a name.
 func (l *annotations) named() []*annotation {
-	return slices.DeleteFunc(slices.Clone(l.list), func(a *annotation) bool {
-		return !a.isNamed || len(a.Pos) == 0 || wire.IsGuessed(a.Pos[0])
-	})
+	return ordered.Filter(l.list, func(a *annotation) bool { return a.isNamed && len(a.Pos) != 0 && !wire.IsGuessed(a.Pos[0]) })
 }
 
 // placeNames returns what a stage can name.
@@ -195,10 +194,7 @@ func (prog *program) follow(name string, pos token.Position) (int, annot.Errors)
 // similarFunction returns "did you mean FUNC? " for a function whose last word reads much the same, or "".
 func similarFunction(name string, functions []string) string {
 	lastWord := func(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
-	var words []string
-	for _, fn := range functions {
-		words = append(words, lastWord(fn))
-	}
+	words := ordered.Map(functions, lastWord)
 	if i := slices.Index(words, spell.Nearest(lastWord(name), words)); i >= 0 {
 		return "did you mean " + functions[i] + "? "
 	}

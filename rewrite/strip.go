@@ -15,6 +15,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -123,6 +124,5 @@ func sourceFiles(ctx context.Context, dir string, patterns []string) ([]string, 
 	if len(names) == 0 {
 		return nil, fmt.Errorf("no packages match %s", strings.Join(patterns, " "))
 	}
-	slices.Sort(names)
-	return slices.Compact(names), nil
+	return ordered.Distinct(names), nil
 }

@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -163,7 +164,7 @@ func (c *checker) parseAll(ctx context.Context, list []*packages.Package) error 
 	if err := c.parseFiles(ctx, list); err != nil {
 		return err
 	}
-	withC := slices.DeleteFunc(slices.Clone(list), func(p *packages.Package) bool { return !importsC(p) })
+	withC := ordered.Filter(list, importsC)
 	if len(withC) == 0 {
 		return nil
 	}
@@ -196,7 +197,7 @@ func (c *checker) translate(ctx context.Context, list []*packages.Package) error
 	for _, made := range loaded {
 		for _, p := range list {
 			if p.PkgPath == made.PkgPath {
-				tests := slices.DeleteFunc(slices.Clone(p.GoFiles), func(name string) bool { return !isTestFile(name) })
+				tests := ordered.Filter(p.GoFiles, isTestFile)
 				p.CompiledGoFiles, p.Errors = slices.Concat(made.CompiledGoFiles, tests), made.Errors
 				for path, q := range made.Imports {
 					p.Imports[path] = cmp.Or(p.Imports[path], c.byID[q.ID])

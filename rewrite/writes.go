@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // planWrites calls the watches after the writes to their fields, and warns of
@@ -42,7 +43,7 @@ func (prog *program) planWrites() annot.Errors {
 // watchesIn returns the watches that the writes of a file call. A test may put the code under test into
 // any state, so a test file calls only the watches of the types that test files declare.
 func (prog *program) watchesIn(f *file) []*watch {
-	return slices.DeleteFunc(slices.Clone(prog.watches), func(w *watch) bool { return w.inTest != isTestFile(f.name) })
+	return ordered.Filter(prog.watches, func(w *watch) bool { return w.inTest == isTestFile(f.name) })
 }
 
 // writer looks for the writes of one file:
@@ -364,12 +365,7 @@ func (w *writer) literal(lit *ast.CompositeLit, parents []ast.Node) {
 	if p, ok := t.Underlying().(*types.Pointer); ok && lit.Type == nil {
 		t, elidedPointer = p.Elem(), true
 	}
-	var found []*watch
-	for _, watch := range w.watches {
-		if watch.is(t) && watch.setBy(lit) {
-			found = append(found, watch)
-		}
-	}
+	found := ordered.Filter(w.watches, func(watch *watch) bool { return watch.is(t) && watch.setBy(lit) })
 	if len(found) == 0 {
 		return
 	}

@@ -2,15 +2,15 @@ package figure
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // in returns the subjects of a set.
 func (r *report) in(set string) []runner.Subject {
-	return slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return s.Set != set })
+	return ordered.Filter(r.subjects, func(s runner.Subject) bool { return s.Set == set })
 }
 
 // A measure is something that campaigns find: bugs, or stages.

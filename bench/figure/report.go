@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
@@ -41,10 +42,7 @@ func (f *Figure) Report(subjects []runner.Subject, columns []Column) (string, er
 	if err := r.readStages(); err != nil {
 		return "", err
 	}
-	var parts []string
-	for _, t := range append(f.tables(r), r.origins(), r.surprises()) {
-		parts = append(parts, t.String())
-	}
+	parts := ordered.Map(append(f.tables(r), r.origins(), r.surprises()), (*table).String)
 	parts = append(parts, r.warnings()...)
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n"), nil
 }

@@ -1,10 +1,9 @@
 package figure
 
 import (
-	"slices"
-
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // An untilFunc returns what a campaign has spent until a bug, stage or bin.
@@ -70,7 +69,7 @@ func judgedContests(judge, base, arm runner.Records, until untilFunc, names []st
 	for parity := range uint64(2) {
 		half := func(r *runner.Record) bool { return r.Seed%2 == parity }
 		other := judge.Filter(func(r *runner.Record) bool { return !half(r) })
-		some := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return len(other) == 0 || !chosen(costs(other, until, name)) })
+		some := ordered.Filter(names, func(name string) bool { return len(other) != 0 && chosen(costs(other, until, name)) })
 		list = append(list, newContest(base.Filter(half), arm.Filter(half), until, some))
 	}
 	return list

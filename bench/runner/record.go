@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
@@ -219,11 +220,6 @@ func (list Records) Latest(cpu float64) (latest Records) {
 }
 
 // Filter returns the records that keep accepts.
-func (list Records) Filter(keep func(*Record) bool) (some Records) {
-	for _, r := range list {
-		if keep(&r) {
-			some = append(some, r)
-		}
-	}
-	return some
+func (list Records) Filter(keep func(*Record) bool) Records {
+	return ordered.Filter(list, func(r Record) bool { return keep(&r) })
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -170,7 +171,5 @@ func (w *watcher) noteAside(all []progress.Aside) {
 }
 
 func (w *watcher) note(text string) {
-	if !slices.Contains(w.Notes, text) {
-		w.Notes = append(w.Notes, text)
-	}
+	w.Notes = ordered.Add(w.Notes, text)
 }

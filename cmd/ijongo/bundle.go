@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
@@ -63,7 +64,7 @@ func parseBundle(c *target.Contents, args []string) (out string, err error) {
 		}
 	})
 	c.Patterns, c.Spec.Info.Race = fs.Args(), c.Race
-	if bad := takePackage(&c.Spec, c.Patterns[:min(len(c.Patterns), 1)]); bad != nil {
+	if bad := takePackage(&c.Spec, ordered.Head(c.Patterns, 1)); bad != nil {
 		return "", fmt.Errorf("ijongo bundle: %w", bad)
 	}
 	return out, err

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/command/container"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
@@ -107,7 +108,7 @@ func (m *mounter) passEnvironment() {
 // variablesBelow returns the names of the variables that the packages in and below some directories read. It leaves
 // what it cannot read to the build.
 func variablesBelow(roots []string) (names []string) {
-	for _, root := range slices.Compact(slices.Sorted(slices.Values(roots))) {
+	for _, root := range ordered.Distinct(roots) {
 		if hasHome(root) && !exists(filepath.Join(root, "go.mod")) {
 			continue
 		}

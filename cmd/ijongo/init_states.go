@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
@@ -69,7 +70,7 @@ func keepOwnCandidates(m *scaffold.Module, stderr io.Writer) error {
 	}
 	list := slices.DeleteFunc(slices.Clone(m.Suggestions), func(s suggest.Suggestion) bool { return s.Dependency })
 	logTo(stderr, "no run has tested the suggestions")
-	return setSuggestions(m, list[:min(len(list), suggestions)], logger(stderr))
+	return setSuggestions(m, ordered.Head(list, suggestions), logger(stderr))
 }
 
 // setSuggestions replaces the candidates in the sidecar, and says what that means for the code under test.
@@ -122,7 +123,7 @@ func keepUnvisited(list []suggest.Suggestion) {
 
 // kept returns the suggestions that are not dropped.
 func kept(list []suggest.Suggestion) []suggest.Suggestion {
-	return slices.DeleteFunc(slices.Clone(list), func(s suggest.Suggestion) bool { return s.Dropped != "" })
+	return ordered.Filter(list, func(s suggest.Suggestion) bool { return s.Dropped == "" })
 }
 
 // countSuggestions says how many suggestions are kept, and how many more the runs have ruled out.

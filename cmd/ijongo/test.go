@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -307,7 +308,7 @@ func printCoverage(r *gotest.Result, w io.Writer) error {
 
 // undeclared says something useful of code that has no annotations.
 func undeclared(r *gotest.Result, w io.Writer) error {
-	own := slices.DeleteFunc(slices.Clone(r.Profile.Edges), func(e *cover.Edge) bool { return !slices.Contains(r.Tested, e.Package) })
+	own := ordered.Filter(r.Profile.Edges, func(e *cover.Edge) bool { return slices.Contains(r.Tested, e.Package) })
 	if s := cover.EdgeScore(own); s.Covered < s.Wanted {
 		fmt.Fprintln(w, "\nMost edges that no test takes:")
 		if err := table.Missed(w, &cover.Profile{Edges: own}, 10); err != nil {

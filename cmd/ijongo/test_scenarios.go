@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -115,9 +116,7 @@ func (r *regressions) add(listed *stored.Listing) {
 			quote.Line(near(file)), selfCommand("replay", pathArg(file)))
 	}
 	for _, t := range listed.Tests {
-		if !slices.Contains(r.tests, t) {
-			r.tests = append(r.tests, t)
-		}
+		r.tests = ordered.Add(r.tests, t)
 	}
 }
 

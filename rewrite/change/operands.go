@@ -26,13 +26,8 @@ func operands(old, now []Part) (list []string) {
 }
 
 // differ is what only one of two lists has.
-func differ(a, b []string) (list []string) {
-	for _, e := range slices.Concat(a, b) {
-		if !slices.Contains(a, e) || !slices.Contains(b, e) {
-			list = append(list, e)
-		}
-	}
-	return list
+func differ(a, b []string) []string {
+	return ordered.Filter(slices.Concat(a, b), func(e string) bool { return !slices.Contains(a, e) || !slices.Contains(b, e) })
 }
 
 // found is what parts depend on.

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -204,10 +205,7 @@ func (m *binning) enum(b *annot.Bins) {
 		m.failAt(b.Pos, binForms, "%s has no constants that package %s can name", m.Describe(m.x), m.Package.PkgPath)
 		return
 	}
-	var names []string
-	for _, c := range list {
-		names = append(names, c.Name())
-	}
+	names := ordered.Map(list, (*types.Const).Name)
 	for i := range b.Without {
 		e := &b.Without[i]
 		x, ok := m.checked(e)

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -83,7 +84,7 @@ func (m *binning) comparable(x expr.Operand) bool {
 
 // apart reports bins that have values in common.
 func (m *binning) apart(list []*bin) {
-	values := slices.DeleteFunc(slices.Clone(list), func(b *bin) bool { return b.cond != nil })
+	values := ordered.Filter(list, func(b *bin) bool { return b.cond == nil })
 	slices.SortStableFunc(values, func(a, b *bin) int {
 		switch x, y := a.in.lo, b.in.lo; {
 		case x == nil && y == nil, x != nil && y != nil && equal(x, y):

@@ -3,9 +3,9 @@ package covergroup
 import (
 	"go/token"
 	"go/types"
-	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -101,7 +101,7 @@ type point struct {
 
 // wanted are the bins of the point that may be hit.
 func (p *point) wanted() []*bin {
-	return slices.DeleteFunc(slices.Clone(p.bins), func(b *bin) bool { return b.kind != ijon.Wanted })
+	return ordered.Filter(p.bins, func(b *bin) bool { return b.kind == ijon.Wanted })
 }
 
 // named finds a bin of the point, or nil.

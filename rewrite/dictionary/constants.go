@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Constants collects the constants of a server that make good arguments for its clients: strings that may
@@ -88,7 +89,7 @@ func highest[K comparable](scores map[K]int, n int, compare func(a, b K) int) []
 	keys := slices.SortedFunc(maps.Keys(scores), func(a, b K) int {
 		return cmp.Or(cmp.Compare(scores[b], scores[a]), compare(a, b))
 	})
-	return keys[:min(n, len(keys))]
+	return ordered.Head(keys, n)
 }
 
 // Collect scores the uses of constants in a type-checked file, without the nodes that leaveOut reports.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -59,7 +60,7 @@ func (b *Build) Holding(path, version, built, dir string) *Module {
 	dep := &Module{Path: path, Version: version, Built: cmp.Or(built, version), Dir: dir}
 	dep.at = b.place(dep)
 	b.deps = append(b.deps, dep)
-	slices.SortFunc(b.deps, func(a, b *Module) int { return strings.Compare(a.Path, b.Path) })
+	slices.SortFunc(b.deps, ordered.By(func(a *Module) string { return a.Path }))
 	return dep
 }
 

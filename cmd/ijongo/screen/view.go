@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
@@ -169,10 +170,7 @@ func (m *model) coverage() string {
 	const labels, widest = 30, 24 // the columns before a plot, and those of it
 	p, width := &m.now, max(min(m.width-labels, widest), 0)
 	growth := func(name string, now any, of func(sample) int) string {
-		values := make([]float64, len(m.past))
-		for i, s := range m.past {
-			values[i] = float64(of(s))
-		}
+		values := ordered.Map(m.past, func(s sample) float64 { return float64(of(s)) })
 		return row(name, "%-15v %s", now, good.Render(spark(values, width)))
 	}
 	text := growth("edges", p.Edges, func(s sample) int { return s.edges })

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -108,9 +109,5 @@ func logLines(text []byte, logf func(string, ...any)) {
 }
 
 func listDrifts(drifts []module.Drift) string {
-	var list []string
-	for _, d := range drifts {
-		list = append(list, d.String())
-	}
-	return strings.Join(plural.Some(list, 5), ", ")
+	return strings.Join(plural.Some(ordered.Map(drifts, module.Drift.String), 5), ", ")
 }

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // These match the usual names of variables, and those of several words.
@@ -35,8 +37,7 @@ func Variables(dirs ...string) ([]string, error) {
 		}
 		all = append(all, names...)
 	}
-	slices.Sort(all)
-	return slices.Compact(all), nil
+	return ordered.Distinct(all), nil
 }
 
 func variablesIn(dir string, likelyName *regexp.Regexp) ([]string, error) {
@@ -68,8 +69,7 @@ func variablesIn(dir string, likelyName *regexp.Regexp) ([]string, error) {
 	if indirect {
 		names = append(names, literals...)
 	}
-	slices.Sort(names)
-	return slices.Compact(names), nil
+	return ordered.Distinct(names), nil
 }
 
 // readSources returns the texts of the Go files in a directory. It leaves a file that it cannot read to the build.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
@@ -152,7 +153,7 @@ func (r *Run) fails(f Failure) bool {
 func afterPass(log string) string {
 	_, after, _ := strings.Cut(log, "\nPASS\n")
 	lines := strings.Split(strings.TrimSpace(after), "\n")
-	return strings.Join(lines[:min(len(lines), 2)], " ")
+	return strings.Join(ordered.Head(lines, 2), " ")
 }
 
 // lineWith is the first line that begins with one of these.

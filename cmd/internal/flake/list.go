@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Tests lists the tests, examples and fuzz tests that run names and skip does
@@ -33,8 +34,7 @@ func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, er
 	if err != nil {
 		return nil, err
 	}
-	slices.Sort(names)
-	for _, name := range slices.Compact(names) { // a package and its _test package may both have a test of that name
+	for _, name := range ordered.Distinct(names) { // a package and its _test package may both have a test of that name
 		if isTest.MatchString(name) && (run == "" || b.filter.subtests(name) != nil) && !slices.Contains(skipped.subtests(name), "") {
 			tests = append(tests, &Test{Binary: b, Name: name})
 		}

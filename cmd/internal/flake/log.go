@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A transcript is what package testing has printed with -test.v.
@@ -105,7 +107,7 @@ func (t transcript) reason(test string, u usual) (last complaint, ok bool) {
 //	    	Error:      	Not equal:
 //	    	            	expected: 1
 func testified(lines []string) string {
-	for i, line := range lines[:min(len(lines), 20)] {
+	for i, line := range ordered.Head(lines, 20) {
 		text, ok := strings.CutPrefix(strings.TrimSpace(line), "Error:")
 		if !ok {
 			continue

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A move is an experiment on the strides of a run, as _std/runtime/sim_move.go defines them.
@@ -153,7 +155,7 @@ func (d *duel) race(focus, late time.Duration) []Frame {
 func (d *duel) candidates(focus time.Duration) []*Turn {
 	var rounds [4][]*Turn
 	seen := map[[2]string]int{}
-	nearer := func(a, b *Turn) int { return cmp.Compare((a.At - focus).Abs(), (b.At - focus).Abs()) }
+	nearer := ordered.By(func(a *Turn) time.Duration { return (a.At - focus).Abs() })
 	for _, s := range slices.SortedStableFunc(slices.Values(d.strides), nearer) {
 		pos := d.where(s).Pos
 		if key := [2]string{s.Goroutine, pos}; pos != "" && seen[key] < len(rounds) {

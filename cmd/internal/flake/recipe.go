@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Spot is a statement of the tested module, as run by goroutines with the same start
@@ -33,11 +35,7 @@ const maxHolds = 8
 
 // String is the holds, separated by commas.
 func (r Recipe) String() string {
-	var list []string
-	for _, h := range r {
-		list = append(list, h.String())
-	}
-	return strings.Join(list, ",")
+	return strings.Join(ordered.Map(r, Hold.String), ",")
 }
 
 // MarshalText is String, for JSON.

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A reduction looks for the fewest and shortest disturbances with which a run still fails
@@ -105,11 +107,7 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 
 // numbers returns the disturbances of a run as a set.
 func (r *Run) numbers() Set {
-	all := make(Set, len(r.Disturbances))
-	for i, d := range r.Disturbances {
-		all[i] = d.Number
-	}
-	return all
+	return ordered.Map(r.Disturbances, func(d Disturbance) int { return d.Number })
 }
 
 // shorten bisects for the shortest delays that fail, to within a sixteenth. It ignores the
@@ -146,7 +144,7 @@ func (r *reduction) single(ctx context.Context) (Set, error) {
 	const most = 20
 	list := slices.Clone(r.failing.Disturbances)
 	slices.SortStableFunc(list, func(a, b Disturbance) int { return cmp.Compare(b.For, a.For) })
-	for _, d := range list[:min(len(list), most)] {
+	for _, d := range ordered.Head(list, most) {
 		if one := (Set{d.Number}); r.more() {
 			if fails, err := r.fails(ctx, one); err != nil {
 				return nil, err

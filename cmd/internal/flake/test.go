@@ -3,6 +3,8 @@ package flake
 import (
 	"context"
 	"strconv"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Test is one test of a package, and what is known of it.
@@ -79,11 +81,7 @@ func (t *Test) pattern() string {
 	if t.members == nil {
 		return t.Binary.pattern(t.Name)
 	}
-	names := make([]string, len(t.members))
-	for i, m := range t.members {
-		names[i] = m.Name
-	}
-	return t.Binary.pattern(names...)
+	return t.Binary.pattern(ordered.Map(t.members, func(m *Test) string { return m.Name })...)
 }
 
 // Arguments are those of the binary for a seed. Tests that run together are shuffled by it, but

@@ -2,10 +2,10 @@ package target
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -37,8 +37,7 @@ func (t *Target) awaited() (names []string) {
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return ordered.Distinct(names)
 }
 
 // mayLack reports whether the build of a cluster may lack a state of s unless it is asked for that state. That is so

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -36,7 +37,7 @@ func (t *Target) hostVariable(binary string, env goenv.Env) string {
 			names = append(names, loaderVariables...)
 		}
 	}
-	host := wire.Host{Package: t.Package.ImportPath, Variables: slices.Compact(slices.Sorted(slices.Values(names)))}
+	host := wire.Host{Package: t.Package.ImportPath, Variables: ordered.Distinct(names)}
 	for _, name := range slices.Concat(host.Variables, []string{abi.EnvC}) {
 		fmt.Fprintf(h, "%s=%q\n", name, env.Get(name))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
@@ -176,10 +177,7 @@ func (s Source) bundled(patterns ...string) (list []*build.Package, err error) {
 		return nil, fmt.Errorf("the bundle %s has tests, not fuzz functions (run ijongo bundle without -tests)", s.Bundle.Dir)
 	}
 	found, err := s.Bundle.Match(patterns...)
-	for _, p := range found {
-		list = append(list, p.Source())
-	}
-	return list, err
+	return ordered.Map(found, (*bundle.Package).Source), err
 }
 
 // defaultDir returns the campaign directory of a fuzz function. A bundle may be shared or

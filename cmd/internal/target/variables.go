@@ -58,7 +58,7 @@ func (t *Target) RecordVariables(ctx context.Context, listed []string) error {
 	}
 	read, err := t.Variables(ctx)
 	i := &t.Info
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(read, listed)))) {
+	for _, name := range ordered.Distinct(slices.Concat(read, listed)) {
 		value, set := os.LookupEnv(name)
 		isListed := slices.Contains(listed, name)
 		switch {
@@ -67,8 +67,8 @@ func (t *Target) RecordVariables(ctx context.Context, listed []string) error {
 				t.Logf("the harness reads $%s, but does not get the host's value (choose another name, or write the value in the harness)", name)
 			}
 		case set && isListed:
-			i.Env = append(slices.DeleteFunc(slices.Clone(i.Env), func(v string) bool { return untrusted.VariableName(v) == name }), name+"="+value)
-			i.Unset = slices.DeleteFunc(slices.Clone(i.Unset), func(v string) bool { return v == name })
+			i.Env = append(ordered.Filter(i.Env, func(v string) bool { return untrusted.VariableName(v) != name }), name+"="+value)
+			i.Unset = ordered.Filter(i.Unset, func(v string) bool { return v != name })
 		case t.records(name):
 		case !set || t.withholdsOthers():
 			i.Unset = append(slices.Clip(i.Unset), name)
@@ -139,8 +139,7 @@ func (t *Target) optionalVariables() []string {
 			names = append(names, name)
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return ordered.Distinct(names)
 }
 
 // harnessVariables returns the recorded values that the harness gets: all of a failure, and of a campaign those that

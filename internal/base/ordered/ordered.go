@@ -2,7 +2,10 @@
 // input gives equal reports.
 package ordered
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Groups returns the values that have the same key, in their order. The groups are in the order
 // of their first values. None is empty.
@@ -48,4 +51,43 @@ func Filter[V any](values []V, keep func(V) bool) (kept []V) {
 		}
 	}
 	return kept
+}
+
+// Map returns the result of f for each value.
+func Map[V, R any](values []V, f func(V) R) (results []R) {
+	for _, v := range values {
+		results = append(results, f(v))
+	}
+	return results
+}
+
+// Find returns the first value that matches, or else the zero value.
+func Find[V any](values []V, matches func(V) bool) (none V) {
+	if i := slices.IndexFunc(values, matches); i >= 0 {
+		return values[i]
+	}
+	return none
+}
+
+// Count returns the number of values that match.
+func Count[V any](values []V, matches func(V) bool) (n int) {
+	for _, v := range values {
+		if matches(v) {
+			n++
+		}
+	}
+	return n
+}
+
+// Head returns the first n values, or all if there are fewer. It does not copy them.
+func Head[S ~[]V, V any](values S, n int) S { return values[:min(len(values), n)] }
+
+// Distinct returns each of the values once, in a new, sorted list.
+func Distinct[V cmp.Ordered](values []V) []V {
+	return slices.Compact(slices.Sorted(slices.Values(values)))
+}
+
+// By returns a function that compares two values by their keys, as [slices.SortFunc] takes one.
+func By[V any, K cmp.Ordered](key func(V) K) func(a, b V) int {
+	return func(a, b V) int { return cmp.Compare(key(a), key(b)) }
 }

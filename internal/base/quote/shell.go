@@ -4,17 +4,15 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Shell returns a command line that a POSIX shell splits into exactly these
 // words. Words that need no quotes get none. A [Writer] leaves the result
 // unchanged, so it can be printed and pasted.
 func Shell(words ...string) string {
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i] = shellWord(word)
-	}
-	return strings.Join(quoted, " ")
+	return strings.Join(ordered.Map(words, shellWord), " ")
 }
 
 // Assignments is like [Shell] for the NAME=value words in front of a command,

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
@@ -150,7 +151,7 @@ func (l *Listing) Closure(paths []string) []*Package {
 			needed[path] = needed[path] || needed[p.ImportPath]
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(l.Packages), func(p *Package) bool { return !needed[p.ImportPath] })
+	return ordered.Filter(l.Packages, func(p *Package) bool { return needed[p.ImportPath] })
 }
 
 // complete reports whether the listing is of the package in its directory, and what is built has no errors.

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
@@ -79,8 +80,7 @@ func (c cache) plan(key string, build func() (*record, error)) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	slices.Sort(r.Dirs)
-	r.Dirs = slices.Compact(r.Dirs)
+	r.Dirs = ordered.Distinct(r.Dirs)
 	stamp, lastChange := r.stamp()
 	r.Stamp = stamp
 	text, err = json.Marshal(r)

@@ -8,11 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"golang.org/x/mod/module"
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
@@ -86,7 +86,7 @@ func sourceOf(m *packages.Module, top string) module.Version {
 }
 
 func (list parts) sorted() []*part {
-	return slices.SortedFunc(maps.Values(list), func(a, b *part) int { return strings.Compare(a.Path, b.Path) })
+	return slices.SortedFunc(maps.Values(list), ordered.By(func(a *part) string { return a.Path }))
 }
 
 // dirs returns the directories that have files of the build, outside the module cache.

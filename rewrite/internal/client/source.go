@@ -79,13 +79,10 @@ func keyOf(t types.Type) string {
 	return "."
 }
 
-func (p *printer) methodLines(t types.Type) (lines []string) {
+func (p *printer) methodLines(t types.Type) []string {
 	methods := methodsOf(t)
 	slices.SortStableFunc(methods, func(a, b *types.Func) int { return p.compare(a, b) })
-	for _, m := range methods {
-		lines = append(lines, withParams(m))
-	}
-	return lines
+	return ordered.Map(methods, withParams)
 }
 
 // withParams returns the name of a function, and those of its parameters.

@@ -11,11 +11,12 @@ package edit
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"go/token"
 	"slices"
 	"strconv"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Buffer is a file with edits by byte offset. Insertions at one offset keep
@@ -88,11 +89,7 @@ func (b *Buffer) Grow(n int) { b.list = slices.Grow(b.list, n) }
 
 // Offsets are those that have been edited.
 func (b *Buffer) Offsets() []int {
-	list := make([]int, len(b.list))
-	for i, e := range b.list {
-		list[i] = e.from
-	}
-	return list
+	return ordered.Map(b.list, func(e edit) int { return e.from })
 }
 
 // Edited reports whether there are edits.
@@ -101,7 +98,7 @@ func (b *Buffer) Edited() bool { return len(b.list) > 0 }
 // Bytes is the file with the edits made, in which everything is where it was
 // according to tok. Without tok there are no line directives.
 func (b *Buffer) Bytes(tok *token.File) []byte {
-	slices.SortStableFunc(b.list, func(x, y edit) int { return cmp.Compare(x.from, y.from) })
+	slices.SortStableFunc(b.list, ordered.By(func(x edit) int { return x.from }))
 	b.list = joinDeferred(b.list)
 	const directive = len("/*line :1234:56*/")
 	size := len(b.Src)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -71,11 +72,7 @@ func (c *caller) passing(d *annot.Directive, args []Operand) string {
 		miss := func(part int, margin string) string { return c.Invoke("miss", idMark, fmt.Sprint(first+part), margin) }
 		return c.ownParts.around(c.Package, miss, pass()) + "; "
 	}
-	var values []string
-	for _, x := range args[:min(len(args), ijon.MaxValues)] {
-		values = append(values, c.value(x))
-	}
-	return pass(values...) + "; "
+	return pass(ordered.Map(ordered.Head(args, ijon.MaxValues), c.value)...) + "; "
 }
 
 // checkCarried checks the values of a cover, which only a stage evaluates.

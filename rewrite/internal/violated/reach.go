@@ -9,6 +9,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A symbol identifies a function or a variable of a package, in each variant of that package. All methods with one
@@ -42,8 +43,7 @@ func Names(list []*packages.Package) map[string][]string {
 		}
 		names := append(all[s.name], namesIn(p.reach(s))...) // several packages may have a function of this name
 		if len(names) > 0 {
-			slices.Sort(names)
-			all[s.name] = slices.Compact(names)
+			all[s.name] = ordered.Distinct(names)
 		}
 	}
 	return all

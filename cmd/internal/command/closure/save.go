@@ -120,8 +120,7 @@ func (s *saver) want(goal string) error {
 	case of[goal] == nil:
 		return fmt.Errorf("no suspicion, covergroup or cover has this goal (there are %s)", strings.Join(slices.Sorted(maps.Keys(of)), ", "))
 	}
-	slices.Sort(of[goal])
-	s.wanted = slices.Compact(of[goal])
+	s.wanted = ordered.Distinct(of[goal])
 	return nil
 }
 
@@ -180,8 +179,7 @@ func (s *saver) firstInputs() (files []string, err error) {
 			}
 		}
 	}
-	slices.Sort(files)
-	return slices.Compact(files), nil
+	return ordered.Distinct(files), nil
 }
 
 // passedRuns returns the files of the passing runs that the searches have kept for a goal and its suspicions.
@@ -292,7 +290,7 @@ func (s *saver) play(ctx context.Context, run *scenario.Scenario) (*candidate, e
 
 // choose returns few candidates that hit all that any does. Each is cut after the last bin that no other hits.
 func (s *saver) choose(ctx context.Context) (chosen []*candidate, err error) {
-	slices.SortStableFunc(s.candidates, func(a, b *candidate) int { return len(a.Steps) - len(b.Steps) })
+	slices.SortStableFunc(s.candidates, ordered.By(func(a *candidate) int { return len(a.Steps) }))
 	sets := make([][]int, len(s.candidates))
 	for i, c := range s.candidates {
 		for n, bin := range s.wanted {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
@@ -61,10 +62,7 @@ func (in Invocation) Command() string {
 		// Under the same name, so that the paths in arguments and in the output hold on both sides.
 		return in.start(quote.Shell) + quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
 	}
-	args := make([]string, len(in.Args))
-	for i, arg := range in.Args {
-		args[i] = in.translate(arg)
-	}
+	args := ordered.Map(in.Args, in.translate)
 	// Windows PowerShell drops double quotes from arguments, so these are part of the script.
 	return in.start(powerShell) + powerShell(append(in.docker(in.translate), install+quote.Shell(args...))...)
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/explain/life"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -90,9 +91,6 @@ func (rec Record) mapPositions(to func(string) string) Record {
 	return rec
 }
 
-func mapped[T any](all []T, to func(T) T) (result []T) {
-	for _, v := range all {
-		result = append(result, to(v))
-	}
-	return result
+func mapped[T any](all []T, to func(T) T) []T {
+	return ordered.Map(all, to)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -67,7 +68,7 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 		added = append(added, place(e.Findings, lines)...)
 	}
 	lines = append(added, lines...) // a cause comes before the fault at its instant
-	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(lines, ordered.By(func(a Line) time.Duration { return a.At }))
 	markKeys(lines)
 	return lines
 }
@@ -226,7 +227,7 @@ func markKeys(lines []Line) {
 		}
 	}
 	slices.SortStableFunc(candidates, func(a, b candidate) int { return cmp.Or(a.round-b.round, int(a.rank-b.rank)) })
-	for _, c := range candidates[:min(len(candidates), KeyLines)] {
+	for _, c := range ordered.Head(candidates, KeyLines) {
 		c.Key = true
 	}
 }

@@ -55,9 +55,7 @@ func (t *Tally) add(r *campaign.Result) {
 		t.Doubts = r.Doubts
 	}
 	for _, found := range r.Found {
-		if !slices.Contains(t.Failures, found.Key) {
-			t.Failures = append(t.Failures, found.Key)
-		}
+		t.Failures = ordered.Add(t.Failures, found.Key)
 	}
 }
 

@@ -8,12 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -89,7 +89,7 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 	for _, f := range r.Found {
 		b.Failures = append(b.Failures, Failure{Key: f.Key, File: filepath.Join(f.Dir, "input"), Scenario: f.Scenario})
 	}
-	slices.SortFunc(b.Failures, func(x, y Failure) int { return strings.Compare(x.Key, y.Key) })
+	slices.SortFunc(b.Failures, ordered.By(func(x Failure) string { return x.Key }))
 	if len(b.Runs) == 0 && len(b.Failures) > 0 {
 		return nil, fmt.Errorf("no run passes without a mutant: %s (fix that first; ijongo replay %s shows it)", b.Failures[0].Key, b.Failures[0].File)
 	}
@@ -120,7 +120,7 @@ func (b *baseline) reaching(m subject, seed uint64) (runs []reach, differs bool)
 		runs = slices.DeleteFunc(runs, func(r reach) bool { return !r.Differs })
 	}
 	shuffle(runs, seed, func(r reach) string { return m.Name + corpus.Name(r.Input) })
-	slices.SortStableFunc(runs, func(x, y reach) int { return cmp.Compare(max(x.Work, b.dear), max(y.Work, b.dear)) })
+	slices.SortStableFunc(runs, ordered.By(func(x reach) uint64 { return max(x.Work, b.dear) }))
 	return runs, differs
 }
 

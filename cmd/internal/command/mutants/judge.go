@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -240,7 +241,7 @@ func (t *trial) upToMutant(r reach) []byte {
 	if r.Differs {
 		state.Name = ijon.MutantState
 	}
-	s.Steps = append(s.Steps[:min(r.Step, len(s.Steps))], scenario.Step{When: &scenario.Trigger{State: state, Nth: 1}})
+	s.Steps = append(ordered.Head(s.Steps, r.Step), scenario.Step{When: &scenario.Trigger{State: state, Nth: 1}})
 	s.Watch = true // so that the search goes on from it, and does not run it first
 	return s.Format()
 }

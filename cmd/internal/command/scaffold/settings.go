@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
@@ -39,8 +40,7 @@ func (c *Config) cutMachines(arg string) (machines []string, rest string, err er
 			return nil, "", fmt.Errorf("there is no machine %s (choose from %s, or raise -machines)", name, strings.Join(all, ", "))
 		}
 	}
-	slices.Sort(machines)
-	return slices.Compact(machines), strings.TrimLeft(arg[len(m[0]):], " "), nil
+	return ordered.Distinct(machines), strings.TrimLeft(arg[len(m[0]):], " "), nil
 }
 
 // An Extra is a list of arguments that only some machines get, after those that all get.

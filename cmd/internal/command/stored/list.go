@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/closure"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/testpattern"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -185,7 +186,7 @@ func CheckPattern(flag, pattern string) error {
 func selects(pattern string, name []string) bool {
 	return slices.ContainsFunc(testpattern.Split(pattern, '|'), func(alternative string) bool {
 		parts := testpattern.Split(alternative, '/')
-		for i, part := range parts[:min(len(parts), len(name))] {
+		for i, part := range ordered.Head(parts, len(name)) {
 			if matches, _ := regexp.MatchString(part, name[i]); !matches {
 				return false
 			}

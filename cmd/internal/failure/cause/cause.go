@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -116,10 +117,7 @@ const (
 
 // String returns what the failure needs, in words.
 func (c *Cause) String() string {
-	var moves []string
-	for _, m := range c.Moves {
-		moves = append(moves, m.String())
-	}
+	moves := ordered.Map(c.Moves, Move.String)
 	text := strings.Join(moves, thenWords)
 	switch {
 	case !c.Known():

@@ -127,7 +127,7 @@ func (c *Cause) findLoss(l *lab.Lab, m *Move, steps []int) {
 func (c *Cause) needs(l *lab.Lab, weakened func(*scenario.Scenario) *scenario.Scenario) bool {
 	const tried = 8
 	stillFails := func(r *run) bool { return l.Fails(weakened(r.scenario)) }
-	return !slices.ContainsFunc(c.failing[:min(len(c.failing), tried)], stillFails) && l.Err() == nil
+	return !slices.ContainsFunc(ordered.Head(c.failing, tried), stillFails) && l.Err() == nil
 }
 
 func withKills(s *scenario.Scenario) *scenario.Scenario { return edit.Killed(s, powerCuts(s)...) }

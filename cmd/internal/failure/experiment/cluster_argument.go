@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -39,7 +40,7 @@ func (q *inquiry) argument(step int) *Cause {
 	}
 	if q.confirm(c, q.unchanged(), passing...).Confirmed {
 		inCall := func(s trait.Shared) bool { return s.Request == 1+step }
-		atStart := func(s trait.Shared) bool { return s.Restarted() } // a stored setting may act only then
+		atStart := trait.Shared.Restarted // a stored setting may act only then
 		q.addEffect(c, "only then", inCall, atStart)
 	}
 	c.Confirmed = len(c.Places) > 0 // without code of its own, the value may only have to differ from another
@@ -66,7 +67,7 @@ func (q *inquiry) ownArguments(step int) []wire.Choice {
 	args := slices.DeleteFunc(slices.Clone(q.base.Args[step]), func(arg wire.Choice) bool {
 		return arg.Implied || slices.ContainsFunc(q.Needed, func(i int) bool { return i != step && slices.Contains(q.base.Args[i], arg) })
 	})
-	return args[:min(len(args), mostArguments)]
+	return ordered.Head(args, mostArguments)
 }
 
 // callsAlike reports whether the requests that succeed in the failing run also succeed in another one. If a request is

@@ -155,8 +155,8 @@ func (s *slide) lastBefore(trigger wire.Point) int {
 // between names the function that two places are both in, or else the function of each.
 func between(a, b Place) string {
 	const near = 2 // a caller that is further out says nothing of the place
-	for _, f := range a.Stack[:min(len(a.Stack), near)] {
-		if slices.ContainsFunc(b.Stack[:min(len(b.Stack), near)], func(g wire.Frame) bool { return g.Func == f.Func }) {
+	for _, f := range ordered.Head(a.Stack, near) {
+		if slices.ContainsFunc(ordered.Head(b.Stack, near), func(g wire.Frame) bool { return g.Func == f.Func }) {
 			return "between two statements of " + f.Func
 		}
 	}
@@ -226,7 +226,7 @@ func (t trail) telling(points []wire.Point, delayed Place) (wire.Point, Place) {
 // method returns the innermost method among the first calls of a place. Plain functions are mostly helpers.
 func method(p Place) string {
 	const near = 4
-	for _, f := range p.Callers()[:min(len(p.Callers()), near)] {
+	for _, f := range ordered.Head(p.Callers(), near) {
 		if strings.Contains(f.Func, ".(") {
 			return f.Func
 		}

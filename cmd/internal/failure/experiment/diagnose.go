@@ -1,13 +1,13 @@
 package experiment
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -61,9 +61,7 @@ func (q *inquiry) try(doing string, experiment func()) {
 // findCauses examines the needed steps, the last ones first.
 func (q *inquiry) findCauses(all []examination) {
 	for _, e := range all {
-		steps := slices.DeleteFunc(slices.Clone(q.Needed), func(i int) bool {
-			return !slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) || q.isRepeated(i)
-		})
+		steps := ordered.Filter(q.Needed, func(i int) bool { return slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) && !q.isRepeated(i) })
 		for _, i := range slices.Backward(steps[max(0, len(steps)-mostExamined):]) {
 			if len(q.Confirmed()) == mostCauses || slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
 				continue
@@ -79,8 +77,8 @@ func (q *inquiry) findCauses(all []examination) {
 	if confirmed := q.Confirmed(); len(confirmed) > 0 {
 		q.Causes = confirmed
 	}
-	q.Causes = q.Causes[:min(len(q.Causes), mostCauses)]
-	slices.SortStableFunc(q.Causes, func(a, b Cause) int { return cmp.Compare(a.Step, b.Step) })
+	q.Causes = ordered.Head(q.Causes, mostCauses)
+	slices.SortStableFunc(q.Causes, ordered.By(func(a Cause) int { return a.Step }))
 }
 
 // has reports whether a cause is known already. Faults that overlap may do their harm at the same place.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -59,7 +60,7 @@ func (c change) rank() int {
 // newName returns the name to which a file has probably been renamed, or "". The trail has only the new name of a
 // rename.
 func (c change) newName() string {
-	names := cause.NamesOf(slices.DeleteFunc(slices.Clone(c.later), func(p wire.Point) bool { return !p.OfName || p.Name == "" }))
+	names := cause.NamesOf(ordered.Filter(c.later, func(p wire.Point) bool { return p.OfName && p.Name != "" }))
 	if len(names) == 0 {
 		return ""
 	}
@@ -73,7 +74,7 @@ func (q *inquiry) nodeLoss(p *wire.Played, step int) (*Cause, variant) {
 	for _, mark := range slices.Backward(cause.MarksOf(p, step)) {
 		changes = append(changes, changesBefore(p, mark)...)
 	}
-	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(changes, ordered.By(change.rank))
 	c := &Cause{Kind: Loss, Step: step, Change: "with a kill in place of the power cut"}
 	for _, lost := range changes {
 		if only, fails := q.losing(step, lost, changes); fails {

@@ -1,7 +1,6 @@
 package narrow
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -196,7 +195,7 @@ func (s *Search) exposed(p *wire.Played) []wire.Point {
 	calls := ordered.Filter(p.Trail, func(call wire.Point) bool {
 		return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mayMeet(s.Run.Steps[mark.Step].Action, mark, call) })
 	})
-	slices.SortStableFunc(calls, func(a, b wire.Point) int { return cmp.Compare(a.Began, b.Began) })
+	slices.SortStableFunc(calls, ordered.By(func(a wire.Point) time.Duration { return a.Began }))
 	return calls
 }
 

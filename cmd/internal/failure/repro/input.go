@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
@@ -72,7 +73,7 @@ func (h Harness) Prefix(in Input, n int) []byte {
 	if in.Scenario != nil {
 		return edit.Prefix(in.Scenario, n).Format()
 	}
-	return in.Data[:min(len(in.Data), h.Header+n*h.Record)]
+	return ordered.Head(in.Data, h.Header+n*h.Record)
 }
 
 // idle reports whether event i of an input does nothing.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -70,9 +71,7 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 			if renamed[name] == "" {
 				renamed[name], free = free[0], append(free[1:], free[0])
 			}
-			if !slices.Contains(names, renamed[name]) {
-				names = append(names, renamed[name])
-			}
+			names = ordered.Add(names, renamed[name])
 		}
 		t.Names = names
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
@@ -22,7 +23,7 @@ func certainCrashes(cut scenario.Action, files []string) []scenario.Action {
 	for _, cut.Losing = range []string{"writes", "names", "all", "tail", "head"} {
 		all = append(all, cut)
 	}
-	for _, cut.LosingOf = range files[:min(len(files), mostLostFiles)] {
+	for _, cut.LosingOf = range ordered.Head(files, mostLostFiles) {
 		for _, cut.Losing = range []string{"writes", "names"} {
 			all = append(all, cut)
 		}

@@ -1,12 +1,12 @@
 package shrink
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/narrow"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -216,7 +216,7 @@ func (r lateRun) stepFor(m narrow.Call, from time.Duration) scenario.Step {
 // replaceJitter returns the original scenario with the added steps in place of its jitter. The times of the added steps
 // count from the start of the run. They are merged among the other steps, which act when they did before.
 func (r lateRun) replaceJitter(added []scenario.Step) *scenario.Scenario {
-	slices.SortStableFunc(added, func(a, b scenario.Step) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(added, ordered.By(func(a scenario.Step) time.Duration { return a.At }))
 	c := edit.Steps(r.original, func(s *scenario.Step) { s.Action = scenario.Action{} }, edit.Jitters(r.original)...)
 	steps := c.Steps
 	c.Steps = nil

@@ -1,7 +1,6 @@
 package shrink
 
 import (
-	"cmp"
 	"math"
 	"math/bits"
 	"slices"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -176,7 +176,7 @@ type probe struct {
 func (r *reducer) bisect(ways []*way) int {
 	weights := r.weights()
 	var wave []probe
-	best := slices.MaxFunc(ways, func(a, b *way) int { return cmp.Compare(a.promise(0), b.promise(0)) })
+	best := slices.MaxFunc(ways, ordered.By(func(a *way) float64 { return a.promise(0) }))
 	for _, w := range ways { // each way is first tried on a new cluster, unless it takes much longer
 		if w.tries == 0 && 2*w.promise(0) >= best.promise(0) {
 			wave = append(wave, probe{0, w})
@@ -194,7 +194,7 @@ func (r *reducer) bisect(ways []*way) int {
 				break
 			}
 		}
-		weights = weights[:min(len(weights), r.end+1)]
+		weights = ordered.Head(weights, r.end+1)
 		for len(weights) > 1 && weights[len(weights)-1] == 0 {
 			weights = weights[:len(weights)-1]
 		}

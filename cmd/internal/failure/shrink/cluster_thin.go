@@ -1,11 +1,11 @@
 package shrink
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -76,9 +76,7 @@ func (r *reducer) thin() {
 	const power = 0.6 // the chance that a wave fails if it has all that is needed
 	groups := r.stepGroups()
 	for range mostThinning {
-		slices.SortStableFunc(groups, func(a, b *stepGroup) int {
-			return cmp.Compare(a.needed/float64(len(a.steps)), b.needed/float64(len(b.steps)))
-		})
+		slices.SortStableFunc(groups, ordered.By(func(a *stepGroup) float64 { return a.needed / float64(len(a.steps)) }))
 		n, harmless := bestRemoval(groups)
 		if n == 0 || r.lab.Err() != nil {
 			break

@@ -2,12 +2,12 @@ package shrink
 
 import (
 	"bytes"
-	"cmp"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -87,7 +87,7 @@ func (k *nodeShrinker) thin() {
 			cuts = t.cuts()
 			continue
 		}
-		c := slices.MaxFunc(cuts, func(a, b *cut) int { return cmp.Compare(a.yield(), b.yield()) })
+		c := slices.MaxFunc(cuts, ordered.By((*cut).yield))
 		k.lab.Doing = c.doing
 		before, tasks := t.weight(), t.tasks
 		c.try()

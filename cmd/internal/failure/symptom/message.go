@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
@@ -51,7 +52,7 @@ func stackLines(stack []crash.Frame, calls int) (lines []Line) {
 			calls = 1
 		}
 	}
-	for i, f := range own[:min(len(own), calls)] {
+	for i, f := range ordered.Head(own, calls) {
 		line := Line{Text: "from "}
 		if f.Creator {
 			line.Text = "started by "

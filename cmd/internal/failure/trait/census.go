@@ -8,6 +8,7 @@ import (
 	"time"
 
 	failure "github.com/ijongo/ijongo/cmd/internal/failure/symptom"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
@@ -294,7 +295,7 @@ func moments(p *wire.Played) (all []Moment) {
 			all = ended(all, Moment{-1, r.At, r.Machine, last(r.Machine, -1, began[r.Machine], r.At)})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(all, ordered.By(func(a Moment) time.Duration { return a.At }))
 	return all
 }
 

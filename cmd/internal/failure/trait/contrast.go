@@ -280,12 +280,7 @@ func markLikeliest(all []Shared) bool {
 func shorten(all []Shared) []Shared {
 	cost := map[Trait]float64{}
 	for i, s := range all {
-		before := 0
-		for _, earlier := range all[:i] {
-			if s.Follows(earlier) {
-				before++
-			}
-		}
+		before := ordered.Count(all[:i], s.Follows)
 		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
 		if s.Own && s.Text != Entered { // the branch that calls a function says more
 			cost[s.Trait] /= 2
@@ -297,8 +292,8 @@ func shorten(all []Shared) []Shared {
 			cost[s.Trait] = math.Inf(1)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Shared) int { return cmp.Compare(cost[a.Trait], cost[b.Trait]) })
-	all = all[:min(len(all), Most)]
+	slices.SortStableFunc(all, ordered.By(func(a Shared) float64 { return cost[a.Trait] }))
+	all = ordered.Head(all, Most)
 	slices.SortFunc(all, byTime)
 	return all
 }

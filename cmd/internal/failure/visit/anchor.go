@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -51,7 +52,7 @@ func (l *Log) Anchors(s scenario.Step, i int) (all []Anchor) {
 		}
 		return a.Coincidence
 	}
-	slices.SortStableFunc(latest, func(a, b Anchor) int { return cmp.Compare(cost(a), cost(b)) })
+	slices.SortStableFunc(latest, ordered.By(cost))
 	for _, a := range latest {
 		if len(all) < MostAnchors-1 && !slices.ContainsFunc(all, a.Coincides) {
 			all = append(all, a)
@@ -93,7 +94,7 @@ func (l *Log) Around(acts, limit time.Duration) (nearest []Anchor) {
 		nearest = append(nearest, Anchor{r, l, acts, float64(counts[k]) * float64(distance) / float64(acts+edit.Settle)})
 		counts[k] = 0
 	}
-	slices.SortStableFunc(nearest, func(a, b Anchor) int { return cmp.Compare(a.Coincidence, b.Coincidence) })
+	slices.SortStableFunc(nearest, ordered.By(func(a Anchor) float64 { return a.Coincidence }))
 	return nearest
 }
 

@@ -110,10 +110,10 @@ func (c Cue) Around(n int) (triggers []*scenario.Trigger) {
 		for _, state := range c.sitesAround(t.State) {
 			triggers = append(triggers, &scenario.Trigger{State: state, On: t.On, Nth: t.Nth})
 		}
-		return triggers[:min(len(triggers), n)]
+		return ordered.Head(triggers, n)
 	}
 	calls := c.callsAround()
-	for _, call := range calls[:min(len(calls), n)] {
+	for _, call := range ordered.Head(calls, n) {
 		triggers = append(triggers, c.TriggerAt(call))
 	}
 	return triggers

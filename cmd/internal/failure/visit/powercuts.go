@@ -42,7 +42,7 @@ func Losses(timeline []wire.Record) (shown []wire.Record, left int) {
 		cuts = harmful
 	}
 	for _, c := range cuts[max(0, len(cuts)-shownCuts):] {
-		shown = append(shown, c[:min(len(c), recordsOfOneCut)]...)
+		shown = append(shown, ordered.Head(c, recordsOfOneCut)...)
 	}
 	return shown, left - len(shown)
 }

@@ -1,11 +1,11 @@
 package visit
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
@@ -70,8 +70,8 @@ func (l *Log) sides(machine string, at time.Duration) (sides []scenario.Target) 
 		holders[value]++
 	}
 	values := slices.Sorted(maps.Keys(holders))
-	slices.SortStableFunc(values, func(a, b string) int { return cmp.Compare(holders[a], holders[b]) })
-	for _, value := range values[:min(len(values), 2)] {
+	slices.SortStableFunc(values, ordered.By(func(a string) int { return holders[a] }))
+	for _, value := range ordered.Head(values, 2) {
 		sides = append(sides, scenario.Target{Kind: scenario.Holder, State: scenario.State{Name: roles[0], Value: value}})
 	}
 	return sides

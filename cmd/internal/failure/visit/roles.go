@@ -1,12 +1,12 @@
 package visit
 
 import (
-	"cmp"
 	"maps"
 	"math"
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -70,6 +70,6 @@ func (l *Log) Roles(at time.Duration) []string {
 		}
 		return c
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(cost(a), cost(b)) })
-	return names[:min(len(names), mostRoles)]
+	slices.SortStableFunc(names, ordered.By(cost))
+	return ordered.Head(names, mostRoles)
 }

@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"path"
 	"slices"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 const (
@@ -59,7 +61,7 @@ func (s *Shard) hear(keys ...string) {
 	news := slices.Concat(s.state.News, keys)
 	slices.SortFunc(news, func(a, b string) int { return byAge(b, a) })
 	news = slices.Compact(news)
-	if news = news[:min(len(news), maxNews)]; !slices.Equal(news, s.state.News) {
+	if news = ordered.Head(news, maxNews); !slices.Equal(news, s.state.News) {
 		s.state.News, s.changed = news, true
 	}
 }

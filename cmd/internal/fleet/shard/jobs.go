@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // The most past jobs in a state, and the most names of failures in all of them.
@@ -75,7 +77,7 @@ func addRecord(list []jobRecord, j jobRecord) []jobRecord {
 		old.Last = j.Last
 	}
 	old.Unnamed, old.Dropped = old.Unnamed || j.Unnamed, max(old.Dropped, j.Dropped)
-	old.Failures = slices.Compact(slices.Sorted(slices.Values(slices.Concat(old.Failures, j.Failures))))
+	old.Failures = ordered.Distinct(slices.Concat(old.Failures, j.Failures))
 	return list
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -54,11 +55,8 @@ func (b batch) bytes() (n int) {
 	return n
 }
 
-func (b batch) names() (names []string) {
-	for _, e := range b {
-		names = append(names, corpus.Name(e))
-	}
-	return names
+func (b batch) names() []string {
+	return ordered.Map(b, corpus.Name)
 }
 
 // restore brings back the corpus and the failing inputs of earlier starts.

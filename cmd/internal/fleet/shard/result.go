@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
@@ -132,7 +133,7 @@ func (r *Result) addFailures(states []*State) {
 
 // lastStarted returns the state of the shard that started last, in the job if it has any.
 func lastStarted(states []*State, job string) *State {
-	if in := slices.DeleteFunc(slices.Clone(states), func(s *State) bool { return job == "" || s.Job != job }); len(in) > 0 {
+	if in := ordered.Filter(states, func(s *State) bool { return job != "" && s.Job == job }); len(in) > 0 {
 		states = in
 	}
 	return slices.MaxFunc(states, func(a, b *State) int { return a.Started.Compare(b.Started) })
@@ -239,7 +240,7 @@ func (r *Result) All() []*Failure { return slices.Concat(r.Failures, r.Others) }
 
 // Pending returns the earlier failures that the job has not settled.
 func (r *Result) Pending() []*Failure {
-	return slices.DeleteFunc(slices.Clone(r.Others), func(f *Failure) bool { return f.Rerun != Pending })
+	return ordered.Filter(r.Others, func(f *Failure) bool { return f.Rerun == Pending })
 }
 
 // Complete reports whether every shard is done, every earlier failure is settled, and all

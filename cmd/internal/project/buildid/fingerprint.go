@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -41,7 +42,7 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 	program.Harness = sumOf(harness)
 
 	// Sorting makes the hashes independent of the order of the declarations.
-	slices.SortFunc(x.all, func(a, b *declaration) int { return cmp.Compare(a.Sum, b.Sum) })
+	slices.SortFunc(x.all, ordered.By(func(a *declaration) string { return a.Sum }))
 	for _, d := range x.all {
 		if d.inTestFile && !harness[d] { // it belongs to other tests
 			continue

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
@@ -110,6 +111,5 @@ func Sum(ctx context.Context, dir string, flags, patterns, sidecars []string) (s
 		}
 		facts = append(facts, fmt.Sprintf("%s %x", name, sha256.Sum256(data)))
 	}
-	slices.Sort(facts)
-	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendf(nil, "%q", slices.Compact(facts)))), nil
+	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendf(nil, "%q", ordered.Distinct(facts)))), nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -65,8 +66,7 @@ func systemOf(all []*golist.Package, isServer func(*golist.Package) bool) System
 	for _, p := range libraries {
 		s.Own[p.Module.Path], s.Wrapped = true, append(s.Wrapped, p.ImportPath)
 	}
-	slices.Sort(s.Wrapped)
-	s.Wrapped = slices.Compact(s.Wrapped)
+	s.Wrapped = ordered.Distinct(s.Wrapped)
 	return s
 }
 

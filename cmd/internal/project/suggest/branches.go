@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // troubles match the [words] of what a rare branch logs, in the order of their rank. That a call has
@@ -94,7 +95,7 @@ func (f *facts) logged(stmt ast.Stmt) string {
 func branchName(text string, trouble *regexp.Regexp) string {
 	at := trouble.FindStringIndex(text)
 	before, after := strings.Fields(text[:at[0]]), strings.Fields(text[at[1]:])
-	list := slices.Concat(before[max(len(before)-1, 0):], strings.Fields(text[at[0]:at[1]]), after[:min(len(after), 1)])
+	list := slices.Concat(before[max(len(before)-1, 0):], strings.Fields(text[at[0]:at[1]]), ordered.Head(after, 1))
 	for i := 1; i < len(list); i++ {
 		list[i] = capital(list[i])
 	}

@@ -39,7 +39,7 @@ func interleave(ranked []Suggestion, own map[string]bool) []Suggestion {
 	}
 	slices.SortStableFunc(modules, func(a, b string) int { return steps[b] - steps[a] })
 	var lists [][]Suggestion
-	for _, m := range modules[:min(len(modules), mostDependencies)] {
+	for _, m := range ordered.Head(modules, mostDependencies) {
 		lists = append(lists, inTurns(outside[m]))
 	}
 	return ordered.InTurns(inTurns(inside), ordered.InTurns(lists...))

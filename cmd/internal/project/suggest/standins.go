@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // mostStandIns keeps the states of a search few.
@@ -16,7 +18,7 @@ func StandIns(loaded []*packages.Package) (sidecars []string) {
 	all := slices.DeleteFunc(ranked(loaded), func(s Suggestion) bool {
 		return s.class != ofState || s.field != nil && s.field.generic
 	})
-	for _, s := range all[:min(len(all), mostStandIns)] {
+	for _, s := range ordered.Head(all, mostStandIns) {
 		s.Module = "" // its package is loaded already
 		sidecars = append(sidecars, Sidecar([]Suggestion{s}))
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite"
 )
@@ -80,7 +81,7 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 		}
 		good, all = append(good, checked...), all[some:]
 	}
-	good = good[:min(n, len(good))]
+	good = ordered.Head(good, n)
 	for i, s := range good {
 		good[i].Dependency = o.Dependencies && s.Module != "" && !slices.Contains(system.Modules, s.Module)
 	}
@@ -207,7 +208,7 @@ func (x *field) bins() (bins []string, times int) {
 		taken[name] = true
 		bins = append(bins, fmt.Sprintf("%s: %s == %s", name, x.Name(), v.text))
 	}
-	return bins[:min(len(bins), mostStates)], times
+	return ordered.Head(bins, mostStates), times
 }
 
 // binName names the bin of a value after its text: None for pb.None, minus1 for -1.

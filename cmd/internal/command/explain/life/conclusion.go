@@ -1,7 +1,6 @@
 package life
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,8 +16,8 @@ const encodings = "as under TLS, compression or a binary encoding"
 
 func (t *trail) conclusion() string {
 	var sentences []string
-	hosts := slices.DeleteFunc(slices.Clone(t.hosts), func(h *host) bool { return h.name == clients || h.first == nil })
-	slices.SortFunc(hosts, func(a, b *host) int { return cmp.Compare(a.name, b.name) })
+	hosts := ordered.Filter(t.hosts, func(h *host) bool { return h.name != clients && h.first != nil })
+	slices.SortFunc(hosts, ordered.By(func(a *host) string { return a.name }))
 	switch {
 	case t.overflow != nil:
 		return fmt.Sprintf("What became of it is not known: from %s on, %s has moved too many bytes to record.", seconds(t.overflow.At), t.overflow.Machine)
@@ -204,7 +203,7 @@ func (t *trail) lastCopy(h *host) string {
 		if len(e.Callers) > 0 {
 			t.loss = new(e)
 		}
-		e.Callers = e.Callers[:min(len(e.Callers), 2)]
+		e.Callers = ordered.Head(e.Callers, 2)
 		return seconds(e.At) + ": " + h.name + " " + e.Line() + "."
 	}
 	if len(t.opaque(h)) > 0 {
@@ -248,8 +247,7 @@ func (t *trail) opaque(h *host) (names []string) {
 			names = append(names, name)
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return ordered.Distinct(names)
 }
 
 // doubts returns what limits the conclusion.

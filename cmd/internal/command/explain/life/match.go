@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -139,7 +140,7 @@ func (m *matcher) grade(x *match) grade {
 	case x.size < unmistakable && isRandom(x.data[max(0, x.at-margin):min(len(x.data), x.at+margin)]):
 		return random
 	case len(before) > 0 && isWord(before[len(before)-1]) && isText(before[max(0, len(before)-3):]),
-		len(after) > 0 && isWord(after[0]) && isText(after[:min(3, len(after))]):
+		len(after) > 0 && isWord(after[0]) && isText(ordered.Head(after, 3)):
 		return inWord
 	}
 	return alone

@@ -1,9 +1,9 @@
 package life
 
 import (
-	"cmp"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -65,7 +65,7 @@ func newSearch(j *wire.Journal) *search {
 	}
 	s.searchFiles()
 	for _, v := range s.followed {
-		slices.SortStableFunc(v.spots, func(a, b *spot) int { return cmp.Compare(a.step, b.step) })
+		slices.SortStableFunc(v.spots, ordered.By(func(a *spot) int { return a.step }))
 	}
 	return s
 }

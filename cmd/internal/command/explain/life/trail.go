@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -71,8 +72,7 @@ func (s *search) holdersAfter(from time.Duration, spots []*spot) (servers []stri
 		}
 		servers = append(servers, at.Machine)
 	}
-	slices.Sort(servers)
-	return slices.Compact(servers)
+	return ordered.Distinct(servers)
 }
 
 func (t *trail) play(s *step, i int) {
@@ -118,7 +118,7 @@ func (t *trail) callers(s *step, kind Kind) (callers []wire.Frame) {
 		return nil
 	}
 	stack := t.Stacks[s.Stack-1]
-	for _, f := range stack[:min(len(stack), depths[kind])] {
+	for _, f := range ordered.Head(stack, depths[kind]) {
 		callers = append(callers, wire.Frame{Func: crash.Frame{Func: f.Func}.Short(), Pos: f.Pos})
 	}
 	return callers

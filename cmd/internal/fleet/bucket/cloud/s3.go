@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"os"
 	"path"
-	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -18,6 +17,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 const (
@@ -153,8 +153,7 @@ func (b *s3Bucket) List(ctx context.Context, dir string) ([]string, error) {
 			}
 		}
 		if next == "" {
-			slices.Sort(names)
-			return slices.Compact(names), nil
+			return ordered.Distinct(names), nil
 		}
 		token = next
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket/buckettest"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
@@ -108,11 +109,6 @@ func (n *Node) Import(entry []byte) (bool, error) {
 }
 
 // Seen returns the node's events of one type.
-func (n *Node) Seen(t shard.EventType) (list []shard.Event) {
-	for _, e := range n.Events {
-		if e.Type == t {
-			list = append(list, e)
-		}
-	}
-	return list
+func (n *Node) Seen(t shard.EventType) []shard.Event {
+	return ordered.Filter(n.Events, func(e shard.Event) bool { return e.Type == t })
 }
