@@ -2,6 +2,7 @@ package annot
 
 import (
 	"cmp"
+	"fmt"
 	"go/token"
 	"slices"
 	"strings"
@@ -16,6 +17,18 @@ type Error struct {
 
 	// Check says that the fault keeps a check from taking effect; see [Directive.IsCheck].
 	Check bool `json:"-"`
+}
+
+// ErrorAt returns an error with a hint, which may be empty, and a message of the given format.
+func ErrorAt(pos token.Position, hint, format string, args ...any) *Error {
+	return &Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint}
+}
+
+// WarningAt is like [ErrorAt], for a warning.
+func WarningAt(pos token.Position, hint, format string, args ...any) *Error {
+	e := ErrorAt(pos, hint, format, args...)
+	e.Warning = true
+	return e
 }
 
 // Error is "file:line:col: msg (hint)", with "warning: " before the message

@@ -29,7 +29,7 @@ func (p *parser) text(s span) string { return string(p.src[s.lo:s.hi]) }
 
 // fault reports what is wrong at a position.
 func (p *parser) fault(pos token.Position, hint, format string, args ...any) {
-	p.errs = append(p.errs, &Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+	p.errs = append(p.errs, ErrorAt(pos, hint, format, args...))
 }
 
 func (p *parser) errorf(off int, hint, format string, args ...any) {

@@ -50,7 +50,7 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 	name := line.Path()
 	src, err := os.ReadFile(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return annot.Errors{{Pos: line.Pos, Msg: "there is no file " + line.File, Hint: "a path is relative to the directory of this file"}}
+		return annot.Errors{annot.ErrorAt(line.Pos, "a path is relative to the directory of this file", "there is no file %s", line.File)}
 	}
 	if err != nil {
 		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
@@ -60,12 +60,12 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 		return parseErrors(line.Pos, err)
 	}
 	if f.Name.Name != p.Name {
-		return annot.Errors{{Pos: prog.Fset.Position(f.Name.Pos()), Hint: "write package " + p.Name,
-			Msg: fmt.Sprintf("the file is added to package %s and says package %s", p.Name, f.Name.Name)}}
+		return annot.Errors{annot.ErrorAt(prog.Fset.Position(f.Name.Pos()), "write package "+p.Name,
+			"the file is added to package %s and says package %s", p.Name, f.Name.Name)}
 	}
 	for _, other := range p.adds {
 		if filepath.Base(other.line.File) == filepath.Base(line.File) {
-			return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("a file %s is added to the package already", filepath.Base(line.File))}}
+			return annot.Errors{annot.ErrorAt(line.Pos, "", "a file %s is added to the package already", filepath.Base(line.File))}
 		}
 	}
 	placed, faults := annot.ParseFile(prog.Fset, f, src)
@@ -110,8 +110,8 @@ func (prog *program) redeclared(p *pkg, f *ast.File) (errs annot.Errors) {
 			continue // a type of the file
 		}
 		if have, _, _ := types.LookupFieldOrMethod(obj.Type(), true, p.Types, fn.Name.Name); have != nil {
-			errs = append(errs, &annot.Error{Pos: prog.Fset.Position(fn.Name.Pos()), Hint: "choose another name",
-				Msg: fmt.Sprintf("%s has a field or method %s at %s", recv, fn.Name.Name, prog.At(prog.Fset.Position(have.Pos())))})
+			errs = append(errs, annot.ErrorAt(prog.Fset.Position(fn.Name.Pos()), "choose another name",
+				"%s has a field or method %s at %s", recv, fn.Name.Name, prog.At(prog.Fset.Position(have.Pos()))))
 		}
 	}
 	return errs

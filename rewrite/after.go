@@ -28,14 +28,14 @@ func (prog *program) planAfter(p *pkg, line *annot.AfterStmt, group string) anno
 		prog.groups.LeaveOut(p.Package, line.Directive)
 		return annot.Errors{f.leftOut(line.Pos)}
 	case f.cgo != nil:
-		return annot.Errors{{Pos: line.Pos, Msg: "statements of a file that uses cgo are not matched", Hint: "annotate entry or exit"}}
+		return annot.Errors{annot.ErrorAt(line.Pos, "annotate entry or exit", "statements of a file that uses cgo are not matched")}
 	}
 	if line.Directive.IsMember() {
 		return prog.join(p, line.Directive, group, nil)
 	}
 	matches := matchesIn(fn, line.Stmt)
 	if len(matches) == 0 {
-		return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("%s has no statement %s", line.Func, firstLine(line.Stmt)), Hint: f.nearestStatement(fn, line)}}
+		return annot.Errors{annot.ErrorAt(line.Pos, f.nearestStatement(fn, line), "%s has no statement %s", line.Func, firstLine(line.Stmt))}
 	}
 	var errs annot.Errors
 	for _, m := range matches {
@@ -53,11 +53,11 @@ type match struct {
 
 func (prog *program) planMatch(f *file, m match, line *annot.AfterStmt) annot.Errors {
 	if annot.EndedBy([]ast.Stmt{m.stmt}) != "" {
-		return annot.Errors{{Pos: line.Pos, Msg: "control never gets past this statement", Hint: "name the one before it"}}
+		return annot.Errors{annot.ErrorAt(line.Pos, "name the one before it", "control never gets past this statement")}
 	}
 	if r := f.regionAt(f.tok.Offset(m.stmt.Pos())); r != nil {
 		prog.groups.LeaveOut(f.pkg.Package, line.Directive)
-		return annot.Errors{{Pos: line.Pos, Msg: describeRegion(r) + ": the line is left out", Warning: true}}
+		return annot.Errors{annot.WarningAt(line.Pos, "", "%s: the line is left out", describeRegion(r))}
 	}
 	at := f.spot(line.Func, m.in, m.stmt.End())
 	if m.last {

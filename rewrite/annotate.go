@@ -19,8 +19,8 @@ func (prog *program) statement(f *file, at expr.Spot, d *annot.Directive, level 
 		return "", prog.planDecision(f, at, from, d)
 	}
 	if d.Verb == annot.Eventually && (prog.lacksCluster(f.pkg) || prog.onlyEventsReach(d)) {
-		prog.faults = append(prog.faults, &annot.Error{Pos: d.Pos, Msg: "an eventually can fail only in a cluster, and these tests have none",
-			Hint: "write an always at the end of the run"})
+		prog.faults = append(prog.faults, annot.ErrorAt(d.Pos, "write an always at the end of the run",
+			"an eventually can fail only in a cluster, and these tests have none"))
 	}
 	return expr.Statement(prog.Program, at, from, d, level, exit)
 }

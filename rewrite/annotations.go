@@ -99,7 +99,7 @@ func (l *annotations) room(d *annot.Directive) *annot.Error {
 	if len(l.list) < maxAnnotations {
 		return nil
 	}
-	return &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("more than %d annotations", maxAnnotations)}
+	return annot.ErrorAt(d.Pos, "", "more than %d annotations", maxAnnotations)
 }
 
 // annotation has what a directive says about itself or, if it is an action, about its
@@ -127,11 +127,11 @@ func (a *annotation) again(b *annotation, name string) *annot.Error {
 		if name == "" {
 			name, hint = "the state of this package", "give one of them a name, or the same clauses"
 		}
-		return &annot.Error{Pos: b.first, Hint: hint, Msg: fmt.Sprintf("%s is another annotation already: %s at %s", name, a.Expr, a.first)}
+		return annot.ErrorAt(b.first, hint, "%s is another annotation already: %s at %s", name, a.Expr, a.first)
 	}
 	if !slices.EqualFunc(a.values, b.values, func(x, y expr.Value) bool { return x.Kind == y.Kind && x.Type == y.Type }) {
-		return &annot.Error{Pos: b.first, Hint: "convert the values, or use another name",
-			Msg: fmt.Sprintf("%s is a stage, and has values of other types at %s", name, a.first)}
+		return annot.ErrorAt(b.first, "convert the values, or use another name",
+			"%s is a stage, and has values of other types at %s", name, a.first)
 	}
 	a.Pos, a.Code = append(a.Pos, b.Pos...), append(a.Code, b.Code...)
 	return nil
@@ -153,15 +153,15 @@ func (l *annotations) checkActions() (errs annot.Errors) {
 	for _, a := range l.actions {
 		switch g := l.list[a.state]; {
 		case g.Verb != ijon.VerbState:
-			errs = append(errs, &annot.Error{Pos: a.Pos, Hint: "give the action the name of a state",
-				Msg: fmt.Sprintf("%s is not a state: %s at %s", a.Name, g.Expr, g.first)})
+			errs = append(errs, annot.ErrorAt(a.Pos, "give the action the name of a state",
+				"%s is not a state: %s at %s", a.Name, g.Expr, g.first))
 		case len(g.Pos) == 0:
 			word := "state"
 			if a.Name != "" {
 				word = "state " + a.Name + " ="
 			}
-			errs = append(errs, &annot.Error{Pos: a.Pos, Hint: "write " + word + " X where an instance changes",
-				Msg: "no state of this package takes up the action"})
+			errs = append(errs, annot.ErrorAt(a.Pos, "write "+word+" X where an instance changes",
+				"no state of this package takes up the action"))
 		}
 	}
 	return errs

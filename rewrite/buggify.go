@@ -14,11 +14,11 @@ import (
 //	if ijongo_bool(cached) && !fires {
 func (prog *program) planDecision(f *file, at expr.Spot, from origin, d *annot.Directive) annot.Errors {
 	if f.cgo != nil {
-		return annot.Errors{{Pos: d.Pos, Msg: "buggify decides no condition in a file that uses cgo", Hint: "assign a variable"}}
+		return annot.Errors{annot.ErrorAt(d.Pos, "assign a variable", "buggify decides no condition in a file that uses cgo")}
 	}
 	stmt := f.decided(at, d)
 	if stmt == nil {
-		return annot.Errors{{Pos: d.Pos, Msg: "no if statement follows", Hint: "put it above an if, or after the { of one"}}
+		return annot.Errors{annot.ErrorAt(d.Pos, "put it above an if, or after the { of one", "no if statement follows")}
 	}
 	at.Pos = stmt.Cond.Pos()
 	text, errs := expr.Statement(prog.Program, at, from, d, 0, false)

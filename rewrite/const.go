@@ -93,9 +93,6 @@ func (prog *program) changeConstants(ctx context.Context, k *checker, loaded []*
 
 // resolve finds the constant of a line.
 func (l *constLine) resolve(earlier []*constLine) *annot.Error {
-	fault := func(hint, format string, args ...any) *annot.Error {
-		return &annot.Error{Pos: l.Pos, Msg: fmt.Sprintf(format, args...), Hint: hint}
-	}
 	for _, other := range earlier {
 		if other.pkg != l.pkg || other.Subject() != l.Subject() {
 			continue
@@ -103,29 +100,29 @@ func (l *constLine) resolve(earlier []*constLine) *annot.Error {
 		// Commands such as test combine the sidecars of several harnesses.
 		l.repeats = filepath.Dir(other.Pos.Filename) != filepath.Dir(l.Pos.Filename) && other.Value.Text == l.Value.Text
 		if !l.repeats {
-			return fault("leave one out", "the constant %s is changed at %s already", l.Subject(), other.Pos)
+			return annot.ErrorAt(l.Pos, "leave one out", "the constant %s is changed at %s already", l.Subject(), other.Pos)
 		}
 	}
 	found, others := l.find()
 	switch {
 	case len(found) > 1:
-		return fault("change it in a copy of the source", "%s has %d constants %s", l.Func, len(found), l.Name)
+		return annot.ErrorAt(l.Pos, "change it in a copy of the source", "%s has %d constants %s", l.Func, len(found), l.Name)
 	case len(found) == 1 && !slices.Contains(l.pkg.GoFiles, l.pkg.Fset.File(found[0].Pos()).Name()):
-		return fault("change it in a copy of the source", "the constant %s is in a file that imports C", l.Subject())
+		return annot.ErrorAt(l.Pos, "change it in a copy of the source", "the constant %s is in a file that imports C", l.Subject())
 	case len(found) == 1:
 		l.old = found[0]
 		return nil
 	case l.namesVariable():
-		return fault("set it in the harness, or in a file of an add line", "%s is a variable, not a constant", l.Subject())
+		return annot.ErrorAt(l.Pos, "set it in the harness, or in a file of an add line", "%s is a variable, not a constant", l.Subject())
 	}
 	var names []string
 	for _, other := range others {
 		if other.Name == l.Name {
-			return fault("write const "+other.Subject()+" = "+l.Value.Text, "package %s has no constant %s", l.pkg.PkgPath, l.Subject())
+			return annot.ErrorAt(l.Pos, "write const "+other.Subject()+" = "+l.Value.Text, "package %s has no constant %s", l.pkg.PkgPath, l.Subject())
 		}
 		names = append(names, other.Subject())
 	}
-	return fault(spell.Hint(l.Subject(), names)+"name a constant that the package declares outside its tests",
+	return annot.ErrorAt(l.Pos, spell.Hint(l.Subject(), names)+"name a constant that the package declares outside its tests",
 		"package %s has no constant %s", l.pkg.PkgPath, l.Subject())
 }
 
@@ -176,13 +173,13 @@ func (prog *program) doesNotCompile(l *constLine, cause *annot.Error) *annot.Err
 	if lineAt(cause.Pos) == lineAt(at) {
 		return l.misfit(cause.Msg)
 	}
-	return &annot.Error{Pos: l.Value.Pos, Hint: "write another value, or change the constants that depend on it too",
-		Msg: fmt.Sprintf("with %s = %s, %s:%d does not compile: %s", l.Name, l.Value.Text, prog.Show(cause.Pos.Filename), cause.Pos.Line, cause.Msg)}
+	return annot.ErrorAt(l.Value.Pos, "write another value, or change the constants that depend on it too",
+		"with %s = %s, %s:%d does not compile: %s", l.Name, l.Value.Text, prog.Show(cause.Pos.Filename), cause.Pos.Line, cause.Msg)
 }
 
 func (l *constLine) misfit(why string) *annot.Error {
-	return &annot.Error{Pos: l.Value.Pos, Msg: fmt.Sprintf("%s is no value for %s: %s", l.Value.Text, l.Name, why),
-		Hint: fmt.Sprintf("write a constant of type %s, as %s is", l.old.Type(), showConstant(l.old.Const))}
+	return annot.ErrorAt(l.Value.Pos, fmt.Sprintf("write a constant of type %s, as %s is", l.old.Type(), showConstant(l.old.Const)),
+		"%s is no value for %s: %s", l.Value.Text, l.Name, why)
 }
 
 // planConst reports what has become of a const line.
@@ -190,7 +187,7 @@ func (prog *program) planConst(line *annot.Const) *annot.Error {
 	lines := prog.cfg.checked.constants
 	i := slices.IndexFunc(lines, func(l *constLine) bool { return l.Pos == line.Pos })
 	if i < 0 {
-		return &annot.Error{Pos: line.Pos, Msg: "const does not reach into test files", Hint: "edit the test files"}
+		return annot.ErrorAt(line.Pos, "edit the test files", "const does not reach into test files")
 	}
 	l := lines[i]
 	if l.err != nil {

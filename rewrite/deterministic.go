@@ -3,7 +3,6 @@ package rewrite
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"go/build/constraint"
 	"go/token"
 	"go/version"
@@ -95,10 +94,11 @@ func (prog *program) applyDeterministicLines() {
 			other := earlier[sp.Path]
 			switch {
 			case prog.determinism.imported[sp.Path] == nil:
-				prog.faults = append(prog.faults, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("package %s is not among the packages that can be rewritten", sp.Path),
-					Hint: "name an imported package outside the standard library"})
+				prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "name an imported package outside the standard library",
+					"package %s is not among the packages that can be rewritten", sp.Path))
 			case other != nil && other.On != line.On:
-				prog.faults = append(prog.faults, &annot.Error{Pos: line.Pos, Msg: prog.At(other.Pos) + " says the opposite", Hint: "leave one line out"})
+				prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "leave one line out",
+					"%s says the opposite", prog.At(other.Pos)))
 			default:
 				earlier[sp.Path] = line
 				prog.determinism.on[sp.Path] = line.On

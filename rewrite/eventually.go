@@ -59,15 +59,15 @@ func (m *implication) conflict(p implicationPart) *annot.Error {
 	for _, old := range m.parts {
 		switch {
 		case !p.anyKey() && !old.anyKey() && !slices.Equal(p.key, old.key):
-			return &annot.Error{Pos: p.Pos, Hint: "give both a clause by with as many values, of the same kinds",
-				Msg: fmt.Sprintf("%s has %s here, and %s at %s", p.Name, p.keyText(), old.keyText(), old.Pos)}
+			return annot.ErrorAt(p.Pos, "give both a clause by with as many values, of the same kinds",
+				"%s has %s here, and %s at %s", p.Name, p.keyText(), old.keyText(), old.Pos)
 		case p.Verb != annot.Eventually || old.Verb != annot.Eventually:
 		case p.Within != old.Within:
-			return &annot.Error{Pos: p.Pos, Hint: "use another name, or the same duration",
-				Msg: fmt.Sprintf("%s is within %v here, and within %v at %s", p.Name, p.Within, old.Within, old.Pos)}
+			return annot.ErrorAt(p.Pos, "use another name, or the same duration",
+				"%s is within %v here, and within %v at %s", p.Name, p.Within, old.Within, old.Pos)
 		case p.Survives != old.Survives || undocumented(p.Clauses) != undocumented(old.Clauses):
-			return &annot.Error{Pos: p.Pos, Hint: "use another name, or the same clauses but for if, by and doc",
-				Msg: fmt.Sprintf("%s is another annotation already: %s at %s", p.Name, old.Text, old.Pos)}
+			return annot.ErrorAt(p.Pos, "use another name, or the same clauses but for if, by and doc",
+				"%s is another annotation already: %s at %s", p.Name, old.Text, old.Pos)
 		}
 	}
 	return nil
@@ -96,8 +96,8 @@ func (prog *program) checkImplications() (errs annot.Errors) {
 		for _, p := range m.parts {
 			switch {
 			case p.Verb == annot.Eventually && a.Consequents == "":
-				errs = append(errs, &annot.Error{Pos: p.Pos, Msg: fmt.Sprintf("nothing in this build fulfills %s", p.Name),
-					Hint: l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens")})
+				errs = append(errs, annot.ErrorAt(p.Pos, l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens"),
+					"nothing in this build fulfills %s", p.Name))
 			case a.Verb != ijon.VerbEventually:
 				// An eventually elsewhere in the module is the check of another binary.
 				isLost := len(prog.beyond.withDirective(annot.Eventually, p.Name)) == 0

@@ -2,7 +2,6 @@ package rewrite
 
 import (
 	"bytes"
-	"fmt"
 	"go/token"
 	"os"
 	"slices"
@@ -60,7 +59,7 @@ func (prog *program) leftOut(name, why string) (annot.Errors, error) {
 	}
 	f, err := prog.parse(prog.Fset, name, src)
 	if f == nil || err != nil {
-		return annot.Errors{{Pos: parsePosition(name), Msg: fmt.Sprintf("%s, and does not parse: what it annotates is left out", why), Warning: true}}, nil
+		return annot.Errors{annot.WarningAt(parsePosition(name), "", "%s, and does not parse: what it annotates is left out", why)}, nil
 	}
 	placed, errs := annot.ParseFile(prog.Fset, f, src)
 	prog.parsed = append(prog.parsed, parsed{f, src})
@@ -81,7 +80,7 @@ func (prog *program) planUntyped(f *file) annot.Errors {
 		if !mentionsUs(f.Src) {
 			return nil
 		}
-		return annot.Errors{{Pos: token.Position{Filename: f.name}, Msg: f.skipped + ": what it annotates is left out", Warning: true}}
+		return annot.Errors{annot.WarningAt(token.Position{Filename: f.name}, "", "%s: what it annotates is left out", f.skipped)}
 	}
 	placed, errs := annot.ParseFile(prog.Fset, f.ast, f.Src)
 	prog.parsed = append(prog.parsed, parsed{f.ast, f.Src})

@@ -96,7 +96,7 @@ func (p *pkg) sampleIn(s *annot.Sample) (*covergroup.Place, *annot.Error) {
 		return nil, f.leftOut(s.Pos)
 	}
 	if r := f.regionAt(f.tok.Offset(fn.Body.Lbrace) + 1); r != nil {
-		return nil, &annot.Error{Pos: s.Pos, Msg: describeRegion(r) + ": the group is not sampled", Warning: true}
+		return nil, annot.WarningAt(s.Pos, "", "%s: the group is not sampled", describeRegion(r))
 	}
 	at := f.functionPlace(fn, s.Func, s.At)
 	if at == nil {

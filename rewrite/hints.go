@@ -177,8 +177,7 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 			h.moved = map[fileLine]string{}
 		}
 		h.moved[lineAt(a.Pos)] = functions[0]
-		h.noteRevision(&annot.Error{Pos: a.Pos, Warning: true,
-			Msg: fmt.Sprintf("the hint follows its statement from %s to %s", a.Func, functions[0]), Hint: "write the new name"})
+		h.noteRevision(annot.WarningAt(a.Pos, "write the new name", "the hint follows its statement from %s to %s", a.Func, functions[0]))
 		moved = true
 	}
 	return moved

@@ -141,7 +141,7 @@ func messages(t *testing.T, dirs ...string) map[string]string {
 // formatting are the functions that make an error of a format, with the index
 // of that argument.
 func formatting(files []*ast.File) map[string]int {
-	formats := map[string]int{"Errorf": 0, "New": 0}
+	formats := map[string]int{"Errorf": 0, "New": 0, "ErrorAt": 2, "WarningAt": 2}
 	for _, f := range files {
 		for _, d := range f.Decls {
 			fn, ok := d.(*ast.FuncDecl)

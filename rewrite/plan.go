@@ -1,8 +1,6 @@
 package rewrite
 
-import (
-	"github.com/ijongo/ijongo/annot"
-)
+import "github.com/ijongo/ijongo/annot"
 
 // planFile plans counters and annotations of a file.
 func (prog *program) planFile(f *file) annot.Errors {
@@ -51,7 +49,7 @@ func (prog *program) typedPlaces(f *file, placed []*annot.Placed) ([]*annot.Plac
 	}
 	typed, _ := annot.ParseFile(prog.Fset, f.cgo, prog.src[prog.Fset.File(f.cgo.FileStart).Name()])
 	if len(typed) != len(placed) {
-		return nil, &annot.Error{Pos: placed[0].Pos, Msg: "cgo's translation of this file lost an annotation"}
+		return nil, annot.ErrorAt(placed[0].Pos, "", "cgo's translation of this file lost an annotation")
 	}
 	return typed, nil
 }

@@ -2,7 +2,6 @@ package rewrite
 
 import (
 	"cmp"
-	"fmt"
 	"go/ast"
 	"go/build/constraint"
 	"go/token"
@@ -270,7 +269,7 @@ func (f *file) excluded(pos token.Pos) bool {
 
 // stale is the error of an anchor that matches nothing.
 func (p *pkg) stale(pos token.Position, name string) *annot.Error {
-	return &annot.Error{Pos: pos, Msg: fmt.Sprintf("package %s has no function %s", p.PkgPath, name), Hint: p.similar(name)}
+	return annot.ErrorAt(pos, p.similar(name), "package %s has no function %s", p.PkgPath, name)
 }
 
 // similar names a function that may have been meant.

@@ -96,7 +96,7 @@ func (prog *program) notImported(pos token.Position, what string) *annot.Error {
 	if c.Harness {
 		by = by[:1]
 	}
-	e := &annot.Error{Pos: pos, Msg: what + " is not imported by " + strings.Join(slices.Concat(by, c.Programs), " ")}
+	e := annot.ErrorAt(pos, "", "%s is not imported by %s", what, strings.Join(slices.Concat(by, c.Programs), " "))
 	if prog.linked[module.Runtime+"/cluster"] {
 		e.Hint = "a Program counts, unless it has @VERSION"
 	}

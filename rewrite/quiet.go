@@ -41,8 +41,7 @@ func (prog *program) planQuiet(p *pkg, q *annot.Quiet) *annot.Error {
 		}
 	}
 	if n == 0 {
-		return &annot.Error{Pos: q.Pos, Msg: fmt.Sprintf("no statement of package %s is a call of %s", p.PkgPath, q.Callee),
-			Hint: prog.quietHint(p, q.Callee)}
+		return annot.ErrorAt(q.Pos, prog.quietHint(p, q.Callee), "no statement of package %s is a call of %s", p.PkgPath, q.Callee)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package rewrite
 
 import (
-	"fmt"
 	"go/ast"
 	"go/types"
 	"slices"
@@ -99,7 +98,7 @@ func (prog *program) planReplace(p *pkg, r *annot.Replace) *annot.Error {
 		return f.leftOut(r.Pos)
 	}
 	if f.cgo != nil {
-		return &annot.Error{Pos: r.Pos, Msg: "replace does not reach into a file with cgo"}
+		return annot.ErrorAt(r.Pos, "", "replace does not reach into a file with cgo")
 	}
 	where, name := "", r.Callee
 	if dot := strings.LastIndexByte(r.Callee, '.'); dot >= 0 {
@@ -114,8 +113,8 @@ func (prog *program) planReplace(p *pkg, r *annot.Replace) *annot.Error {
 		}
 		s, ok := streams[imported.Path()]
 		if !ok || !hasRandom(imported, name) {
-			fault = &annot.Error{Pos: r.Pos, Msg: fmt.Sprintf("%s.%s has no replacement", imported.Path(), name),
-				Hint: "there are those of crypto/rand (Int, Read, Reader, Text), what math/rand and math/rand/v2 have as methods of Rand, and what makes a Rand or a Source"}
+			fault = annot.ErrorAt(r.Pos, "there are those of crypto/rand (Int, Read, Reader, Text), what math/rand and math/rand/v2 have as methods of Rand, and what makes a Rand or a Source",
+				"%s.%s has no replacement", imported.Path(), name)
 			continue
 		}
 		f.Replace(f.tok.Offset(sel.X.Pos()), f.tok.Offset(sel.X.End()), p.Prefix+s.name)
@@ -127,8 +126,8 @@ func (prog *program) planReplace(p *pkg, r *annot.Replace) *annot.Error {
 	case n > 0 || prog.planGenerator(f, fn, r) > 0:
 		return nil
 	case fault == nil:
-		fault = &annot.Error{Pos: r.Pos, Msg: fmt.Sprintf("%s has no random %s", r.Func, r.Callee),
-			Hint: "write what stands there: a function of a random package, a Rand or Source of one, such as r.rng, or a method like theirs"}
+		fault = annot.ErrorAt(r.Pos, "write what stands there: a function of a random package, a Rand or Source of one, such as r.rng, or a method like theirs",
+			"%s has no random %s", r.Func, r.Callee)
 	}
 	return fault
 }

@@ -1,7 +1,6 @@
 package rewrite
 
 import (
-	"fmt"
 	"go/ast"
 	"slices"
 	"strings"
@@ -39,8 +38,8 @@ func (prog *program) checkModules(s *sidecar) *annot.Error {
 		case !found:
 			return prog.notImported(m.Pos, "module "+m.Path)
 		case !m.Accepts(version):
-			return &annot.Error{Pos: m.Pos, Hint: "check the annotations against that version, then widen the range",
-				Msg: fmt.Sprintf("the build has %s %s, this file is for %s", m.Path, version, m.Versions)}
+			return annot.ErrorAt(m.Pos, "check the annotations against that version, then widen the range",
+				"the build has %s %s, this file is for %s", m.Path, version, m.Versions)
 		}
 	}
 	return nil
@@ -53,14 +52,14 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	}
 	p := prog.sidecarPackage(sp.Path)
 	if p == nil {
-		return annot.Errors{{Pos: sp.Pos, Msg: fmt.Sprintf("package %s is not among the instrumented packages", sp.Path),
-			Hint: "is it imported, and does the module line name its module?"}}
+		return annot.Errors{annot.ErrorAt(sp.Pos, "is it imported, and does the module line name its module?",
+			"package %s is not among the instrumented packages", sp.Path)}
 	}
 	if !prog.links(sp.Path) {
 		return annot.Errors{prog.notImported(sp.Pos, "package "+sp.Path)}
 	}
 	if p.outside() && len(sp.Replaces)+len(sp.Adds)+len(sp.Skips) > 0 {
-		return annot.Errors{{Pos: sp.Pos, Msg: "replace, add and skip do not reach into test files", Hint: "edit the test files"}}
+		return annot.Errors{annot.ErrorAt(sp.Pos, "edit the test files", "replace, add and skip do not reach into test files")}
 	}
 	of, errs := sp.Groups()
 	for _, o := range sp.Skips {
@@ -94,7 +93,7 @@ func (p *pkg) checkOmission(o *annot.Omission) *annot.Error {
 	case len(files) > 0:
 		return nil
 	case strings.HasSuffix(o.Name, ".go"):
-		return &annot.Error{Pos: o.Pos, Msg: fmt.Sprintf("package %s has no file %s", p.PkgPath, o.Name)}
+		return annot.ErrorAt(o.Pos, "", "package %s has no file %s", p.PkgPath, o.Name)
 	}
 	return p.stale(o.Pos, o.Name)
 }
@@ -156,16 +155,16 @@ func (p *pkg) watchedField(line *annot.Watch) (*watched, *annot.Error) {
 			st, ok := spec.Type.(*ast.StructType)
 			switch {
 			case !ok:
-				return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s is not a struct", line.Type)}
+				return nil, annot.ErrorAt(line.Pos, "", "%s is not a struct", line.Type)
 			case f.skipped != "":
 				return nil, f.leftOut(line.Pos)
 			case !hasField(st, line.Field):
-				return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s has no field %s", line.Type, line.Field), Hint: "name the struct that declares it"}
+				return nil, annot.ErrorAt(line.Pos, "name the struct that declares it", "%s has no field %s", line.Type, line.Field)
 			}
 			return &watched{f, decl, spec, st, []string{line.Field}}, nil
 		}
 	}
-	return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("package %s has no type %s", p.PkgPath, line.Type)}
+	return nil, annot.ErrorAt(line.Pos, "", "package %s has no type %s", p.PkgPath, line.Type)
 }
 
 func hasField(st *ast.StructType, name string) bool {

@@ -116,7 +116,8 @@ func (prog *program) limitSites(all []twins) []twins {
 	for i, t := range all {
 		if n += len(t.spots); n > ijon.MaxSites-spareSites {
 			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
-			prog.faults = append(prog.faults, &annot.Error{Pos: at, Msg: "too many sites: statements from here on have none", Hint: "leave out packages with -skip", Warning: true})
+			prog.faults = append(prog.faults, annot.WarningAt(at, "leave out packages with -skip",
+				"too many sites: statements from here on have none"))
 			return all[:i]
 		}
 	}

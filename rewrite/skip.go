@@ -145,7 +145,7 @@ func leaveOut(placed []*annot.Placed, errs annot.Errors, why string) annot.Error
 
 // leftOut warns of a line of a sidecar that is about a skipped file.
 func (f *file) leftOut(pos token.Position) *annot.Error {
-	return &annot.Error{Pos: pos, Msg: fmt.Sprintf("%s is %s: the line is left out", filepath.Base(f.name), f.skipped), Warning: true}
+	return annot.WarningAt(pos, "", "%s is %s: the line is left out", filepath.Base(f.name), f.skipped)
 }
 
 // skipRegions notes the parts of a file that directives exclude.

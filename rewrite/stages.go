@@ -73,11 +73,11 @@ func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, a
 	case len(found) == 0:
 		return nil, annot.Errors{prog.missingPlace(s, stage)}
 	case !annot.Verb(found[0].Verb).IsPlace():
-		return nil, annot.Errors{{Pos: stage.Pos, Hint: "write a cover beside it, and name that",
-			Msg: fmt.Sprintf("%s cannot be a stage: it is %s at %s", stage.Name, found[0].Expr, found[0].first)}}
+		return nil, annot.Errors{annot.ErrorAt(stage.Pos, "write a cover beside it, and name that",
+			"%s cannot be a stage: it is %s at %s", stage.Name, found[0].Expr, found[0].first)}
 	case isEvent || len(found) > 1:
-		return nil, annot.Errors{{Pos: stage.Pos, Msg: fmt.Sprintf("%s names several places", stage.Name),
-			Hint: "write " + strings.Join(spellings(found, isEvent), " or ")}}
+		return nil, annot.Errors{annot.ErrorAt(stage.Pos, "write "+strings.Join(spellings(found, isEvent), " or "),
+			"%s names several places", stage.Name)}
 	}
 	a := found[0]
 	return &suspicion.Place{ID: ijon.ID(slices.Index(prog.annotations.list, a)), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
@@ -126,8 +126,8 @@ func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
 	names := prog.annotations.placeNames()
 	switch elsewhere := prog.beyond.withPlace(stage); {
 	case stage.Package != "" && slices.Contains(names, stage.Name) && len(elsewhere) == 0:
-		return &annot.Error{Pos: stage.Pos, Msg: fmt.Sprintf("no package %s has an annotation %s", stage.Package, stage.Name),
-			Hint: "write " + stage.Name + " alone"}
+		return annot.ErrorAt(stage.Pos, "write "+stage.Name+" alone",
+			"no package %s has an annotation %s", stage.Package, stage.Name)
 	case prog.suspicions.written[stage.Name]:
 		return &annot.Error{Pos: stage.Pos, Warning: true, Check: s.IsCheck(),
 			Msg: fmt.Sprintf("the annotation %s has no effect, so the seq %s is left out", stage.Name, s.Name)}
@@ -137,8 +137,8 @@ func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
 			Hint: "import that package, or move the seq to the tests that do",
 			Msg:  fmt.Sprintf("%s is in %s, which this build lacks, so the seq %s is left out", stage.Name, elsewhere[0], s.Name)}
 	}
-	return &annot.Error{Pos: stage.Pos, Msg: fmt.Sprintf("no annotation is named %s", stage.Name),
-		Hint: spell.Hint(stage.Name, names) + "write cover " + stage.Name + " where it happens; the events are " + strings.Join(worldEvents(), ", ")}
+	return annot.ErrorAt(stage.Pos, spell.Hint(stage.Name, names)+"write cover "+stage.Name+" where it happens; the events are "+strings.Join(worldEvents(), ", "),
+		"no annotation is named %s", stage.Name)
 }
 
 // A declaration is a function with its file.
@@ -173,14 +173,14 @@ func (prog *program) follow(name string, pos token.Position) (int, annot.Errors)
 		return 0, nil
 	case len(found) == 0:
 		prog.suspicions.missingFunctions = append(prog.suspicions.missingFunctions, name)
-		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("no instrumented package has a function %s", name),
-			Hint: similarFunction(name, all) + "write F or (*T).M, and for a dependency pkg.F or pkg.(*T).M"}}
+		return 0, annot.Errors{annot.ErrorAt(pos, similarFunction(name, all)+"write F or (*T).M, and for a dependency pkg.F or pkg.(*T).M",
+			"no instrumented package has a function %s", name)}
 	case len(found) > 1:
-		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("%s names several functions", name), Hint: "write " + strings.Join(qualified, " or ")}}
+		return 0, annot.Errors{annot.ErrorAt(pos, "write "+strings.Join(qualified, " or "), "%s names several functions", name)}
 	}
 	f, entry := found[0].file, found[0].file.tok.Offset(found[0].Body.Lbrace)+1
 	if f.skipped != "" || f.regionAt(entry) != nil {
-		return 0, annot.Errors{{Pos: pos, Msg: fmt.Sprintf("%s is excluded from instrumentation", name), Hint: "include it, or name its caller"}}
+		return 0, annot.Errors{annot.ErrorAt(pos, "include it, or name its caller", "%s is excluded from instrumentation", name)}
 	}
 	number := slices.Index(prog.suspicions.followed, found[0])
 	if number < 0 {

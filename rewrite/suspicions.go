@@ -83,8 +83,8 @@ func (prog *program) checkUnique(s *stated, earlier []*stated) *annot.Error {
 	for _, old := range earlier {
 		areApart := !prog.cfg.Harness && s.ofHarness() && old.ofHarness() && !inOneFolder(s.Pos, old.Pos)
 		if old.Name == s.Name && !areApart {
-			return &annot.Error{Pos: s.NamePos, Hint: "use another name; goal TAG joins several",
-				Msg: fmt.Sprintf("there is a seq %s already, at %s", s.Name, old.Pos)}
+			return annot.ErrorAt(s.NamePos, "use another name; goal TAG joins several",
+				"there is a seq %s already, at %s", s.Name, old.Pos)
 		}
 	}
 	return nil

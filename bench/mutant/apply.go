@@ -2,7 +2,6 @@ package mutant
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -22,7 +21,7 @@ func (m Mutant) Apply(dir string) error {
 		if !ok {
 			data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(e.File)))
 			if errors.Is(err, fs.ErrNotExist) {
-				return &annot.Error{Pos: e.filePos, Msg: "the module has no file " + e.File, Hint: "write a path relative to its root"}
+				return annot.ErrorAt(e.filePos, "write a path relative to its root", "the module has no file %s", e.File)
 			} else if err != nil {
 				return err
 			}
@@ -30,7 +29,7 @@ func (m Mutant) Apply(dir string) error {
 			order = append(order, e.File)
 		}
 		if n := count(text, e.Find); n != 1 {
-			return &annot.Error{Pos: e.findPos, Msg: fmt.Sprintf("found %d times in %s", n, e.File), Hint: "write a string that is there exactly once"}
+			return annot.ErrorAt(e.findPos, "write a string that is there exactly once", "found %d times in %s", n, e.File)
 		}
 		edited[e.File] = strings.Replace(text, e.Find, e.Replace, 1)
 	}

@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"fmt"
 	"go/token"
 	"os"
 	"slices"
@@ -59,7 +58,7 @@ func readStages(files ...string) (stages, error) {
 			errs = append(errs, all.add(p)...)
 		}
 		if len(all.list) == before && len(errs) == 0 {
-			errs = append(errs, &annot.Error{Pos: token.Position{Filename: file, Line: 1, Column: 1}, Msg: "no stage", Hint: stageForm})
+			errs = append(errs, annot.ErrorAt(token.Position{Filename: file, Line: 1, Column: 1}, stageForm, "no stage"))
 		}
 	}
 	if len(errs) > 0 {
@@ -84,7 +83,7 @@ func readSidecar(file string) (*annot.Sidecar, error) {
 // add adds the stages of one package, and returns an error for each other line.
 func (s *stages) add(p *annot.SidecarPackage) (errs annot.Errors) {
 	for _, pos := range editsOf(p) {
-		errs = append(errs, &annot.Error{Pos: pos, Msg: "this line changes the program, and is no stage", Hint: "move it to another sidecar"})
+		errs = append(errs, annot.ErrorAt(pos, "move it to another sidecar", "this line changes the program, and is no stage"))
 	}
 	directives := p.Directives()
 	slices.SortFunc(directives, func(a, b *annot.Directive) int { return a.Pos.Line - b.Pos.Line })
@@ -92,13 +91,13 @@ func (s *stages) add(p *annot.SidecarPackage) (errs annot.Errors) {
 		same := slices.IndexFunc(s.list, func(earlier Stage) bool { return earlier.Name == d.Name })
 		switch {
 		case d.Verb != annot.Cover:
-			errs = append(errs, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("%s is no stage", d.Verb), Hint: stageForm})
+			errs = append(errs, annot.ErrorAt(d.Pos, stageForm, "%s is no stage", d.Verb))
 		case !d.Observe:
-			errs = append(errs, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("the stage %s would guide the search", d.Name), Hint: "add the clause observe"})
+			errs = append(errs, annot.ErrorAt(d.Pos, "add the clause observe", "the stage %s would guide the search", d.Name))
 		case d.Goal != "":
-			errs = append(errs, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("the stage %s has a goal", d.Name), Hint: "remove the clause"})
+			errs = append(errs, annot.ErrorAt(d.Pos, "remove the clause", "the stage %s has a goal", d.Name))
 		case same >= 0:
-			errs = append(errs, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("%s is also the stage at %s", d.Name, s.list[same].pos), Hint: "give it another name"})
+			errs = append(errs, annot.ErrorAt(d.Pos, "give it another name", "%s is also the stage at %s", d.Name, s.list[same].pos))
 		default:
 			s.list = append(s.list, Stage{d.Name, d.Doc, d.Pos})
 		}
@@ -144,13 +143,13 @@ func (s *stages) checkBuild(manifest *rewrite.Manifest, others []string) error {
 	}
 	for _, m := range s.modules {
 		if !slices.Contains(instrumented, m.Path) {
-			return &annot.Error{Pos: m.Pos, Msg: "only the stages instrument " + m.Path, Hint: "name the module in a sidecar of the subject"}
+			return annot.ErrorAt(m.Pos, "name the module in a sidecar of the subject", "only the stages instrument %s", m.Path)
 		}
 	}
 	for _, stage := range s.list {
 		guides := func(a rewrite.Annotation) bool { return a.Name == stage.Name && !a.Observe }
 		if slices.ContainsFunc(manifest.Annotations, guides) {
-			return &annot.Error{Pos: stage.pos, Msg: "another annotation is called " + stage.Name, Hint: "give the stage another name"}
+			return annot.ErrorAt(stage.pos, "give the stage another name", "another annotation is called %s", stage.Name)
 		}
 	}
 	return nil

@@ -222,5 +222,5 @@ type binning struct {
 }
 
 func (m *binning) failAt(pos token.Position, hint, format string, args ...any) {
-	m.Errors = append(m.Errors, errorAt(pos, hint, format, args...))
+	m.Errors = append(m.Errors, annot.ErrorAt(pos, hint, format, args...))
 }

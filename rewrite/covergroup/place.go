@@ -19,18 +19,18 @@ func (at *Place) owner(m *member) (string, *annot.Error) {
 	typ := m.field.Type
 	decl := annot.DeclAround(at.Typed, at.Pos)
 	if decl == nil {
-		return "", errorAt(m.Pos, "write a point below the group", "the group is sampled outside of a function")
+		return "", annot.ErrorAt(m.Pos, "write a point below the group", "the group is sampled outside of a function")
 	}
 	for _, list := range []*ast.FieldList{decl.Recv, decl.Type.Params, decl.Type.Results} {
 		found := at.fieldsOf(list, typ)
 		if len(found) > 1 {
-			return "", errorAt(m.Pos, "write a point below the group", "%s has several of type %s: %s", at.Func, typ, strings.Join(found, ", "))
+			return "", annot.ErrorAt(m.Pos, "write a point below the group", "%s has several of type %s: %s", at.Func, typ, strings.Join(found, ", "))
 		}
 		if len(found) == 1 {
 			return found[0], nil
 		}
 	}
-	return "", errorAt(m.Pos, "write a point below the group, or sample it in a method of "+typ, "%s, where the group is sampled, has no receiver, parameter or named result of type %s", at.Func, typ)
+	return "", annot.ErrorAt(m.Pos, "write a point below the group, or sample it in a method of "+typ, "%s, where the group is sampled, has no receiver, parameter or named result of type %s", at.Func, typ)
 }
 
 // fieldsOf are the names in a list that are of a type of the package, or

@@ -23,12 +23,8 @@ type resolver struct {
 	stages []string // see Set.Resolve
 }
 
-func errorAt(pos token.Position, hint, format string, args ...any) *annot.Error {
-	return &annot.Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint}
-}
-
 func (r *resolver) failAt(pos token.Position, hint, format string, args ...any) {
-	r.errs = append(r.errs, errorAt(pos, hint, format, args...))
+	r.errs = append(r.errs, annot.ErrorAt(pos, hint, format, args...))
 }
 
 // count adds the n bins of a member to those of the program, and reports the

@@ -43,7 +43,7 @@ func (s *Set) Declare(p *expr.Package, d *annot.Directive, at *Place) *annot.Err
 	case g.d == nil:
 		g.d = d
 	case strings.Join(strings.Fields(g.d.Text), " ") != strings.Join(strings.Fields(d.Text), " "):
-		return errorAt(d.Pos, "write the same text at each place where the group is sampled, or use another name",
+		return annot.ErrorAt(d.Pos, "write the same text at each place where the group is sampled, or use another name",
 			"group %s is another one already: %s at %s", d.Name, g.d.Text, g.d.Pos)
 	}
 	g.stated = append(g.stated, d.Pos)
@@ -107,10 +107,10 @@ func (s *Set) resolve(prog *expr.Program, g *Group, stages []string) annot.Error
 	case g.d == nil && g.typ == "":
 		return s.unknown(g)
 	case g.d != nil && g.typ != "":
-		return annot.Errors{errorAt(g.d.Pos, "use another name", "type %s has a group of that name for its fields", g.name)}
+		return annot.Errors{annot.ErrorAt(g.d.Pos, "use another name", "type %s has a group of that name for its fields", g.name)}
 	case g.d != nil && !slices.ContainsFunc(g.members, func(m *member) bool { return m.Verb == annot.Point || m.Verb == annot.Seq }):
 		hint := fmt.Sprintf("write point P = X below it, or point %s.P = X elsewhere in the package", g.name)
-		return annot.Errors{errorAt(g.d.Pos, hint, "group %s has nothing to sample", g.name)}
+		return annot.Errors{annot.ErrorAt(g.d.Pos, hint, "group %s has nothing to sample", g.name)}
 	}
 	g.number = len(s.Sampled)
 	for _, earlier := range s.Sampled {
@@ -149,7 +149,7 @@ func (s *Set) unknown(g *Group) (errs annot.Errors) {
 			pos = m.GroupPos
 		}
 		hint := instead(g.name, names, "group "+g.name+" says where it is sampled")
-		errs = append(errs, errorAt(pos, hint, "package %s has no group %s", g.pkg.PkgPath, g.name))
+		errs = append(errs, annot.ErrorAt(pos, hint, "package %s has no group %s", g.pkg.PkgPath, g.name))
 	}
 	return errs
 }

@@ -72,7 +72,7 @@ type reader struct {
 }
 
 func (r *reader) failAt(pos token.Position, hint, format string, args ...any) {
-	r.errs = append(r.errs, &annot.Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+	r.errs = append(r.errs, annot.ErrorAt(pos, hint, format, args...))
 }
 
 func (r *reader) readDir(dir string) error {

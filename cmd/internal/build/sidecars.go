@@ -27,8 +27,8 @@ func (p *Package) refuseStrayChecks(l *golist.Listing) error {
 			return err
 		}
 		if len(other.Targets) == 0 {
-			return annot.Errors{{Pos: check.Pos, Msg: "the check is left out, because its sidecar is not beside the harness",
-				Hint: "move the file there, or choose the sidecars with -annotations"}}
+			return annot.Errors{annot.ErrorAt(check.Pos, "move the file there, or choose the sidecars with -annotations",
+				"the check is left out, because its sidecar is not beside the harness")}
 		}
 	}
 	return nil

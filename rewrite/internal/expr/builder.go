@@ -25,7 +25,7 @@ type Builder struct {
 
 // Fail reports what is wrong at a position in an expression.
 func (b *Builder) Fail(e *annot.Expr, pos token.Pos, hint, format string, args ...any) {
-	b.Errors = append(b.Errors, &annot.Error{Pos: e.Position(pos), Msg: fmt.Sprintf(format, args...), Hint: hint})
+	b.Errors = append(b.Errors, annot.ErrorAt(e.Position(pos), hint, format, args...))
 }
 
 // Describe shows an operand in a message: v (type T).

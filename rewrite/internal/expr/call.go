@@ -69,7 +69,7 @@ func (c *caller) ownCall(d *annot.Directive, args, key []Operand, by string) str
 	case annot.Sometimes:
 		return c.sometimes(args[0])
 	}
-	c.Errors = append(c.Errors, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("verb %s cannot be injected", d.Verb)})
+	c.Errors = append(c.Errors, annot.ErrorAt(d.Pos, "", "verb %s cannot be injected", d.Verb))
 	return ""
 }
 

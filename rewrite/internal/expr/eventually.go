@@ -1,7 +1,6 @@
 package expr
 
 import (
-	"fmt"
 	"go/types"
 	"strconv"
 	"strings"
@@ -56,7 +55,7 @@ func (c *caller) register(d *annot.Directive, call string, p Passage) (id int, _
 	case !d.Verb.Implication():
 		id, err = c.ids.Register(d, c.number, p)
 	case !ok:
-		err = &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("verb %s cannot be injected", d.Verb)}
+		err = annot.ErrorAt(d.Pos, "", "verb %s cannot be injected", d.Verb)
 	default:
 		var pos string
 		id, pos, err = parts.RegisterPart(d, c.key)

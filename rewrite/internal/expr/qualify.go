@@ -1,7 +1,6 @@
 package expr
 
 import (
-	"fmt"
 	"go/ast"
 	"go/token"
 
@@ -21,7 +20,7 @@ func Qualify(e *annot.Expr, owner string, isField func(string) bool) (*annot.Exp
 // QualifyWatched is Qualify for a watch, which must not name the struct as such.
 func QualifyWatched(e *annot.Expr, owner string, isField func(string) bool) (*annot.Expr, *annot.Error) {
 	if pos := aloneIn(e.Node, owner); pos.IsValid() {
-		return nil, &annot.Error{Pos: e.Position(pos), Msg: fmt.Sprintf("a watch sees the fields of %s, not the whole", owner), Hint: "write " + owner + ".FIELD"}
+		return nil, annot.ErrorAt(e.Position(pos), "write "+owner+".FIELD", "a watch sees the fields of %s, not the whole", owner)
 	}
 	return Qualify(e, owner, isField)
 }

@@ -1,7 +1,6 @@
 package suspicion
 
 import (
-	"fmt"
 	"go/ast"
 	"go/token"
 	"go/types"
@@ -74,7 +73,7 @@ func Compile(s *annot.Suspicion, in Context) ([]ijon.Stage, annot.Errors) {
 }
 
 func (c *compiler) failAt(pos token.Position, hint, format string, args ...any) operand {
-	c.errs = append(c.errs, &annot.Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+	c.errs = append(c.errs, annot.ErrorAt(pos, hint, format, args...))
 	return operand{class: invalid}
 }
 
