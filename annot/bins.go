@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 const binForms = "write enum, bool, log2 [N], each 0..9, a list as 0, 1, 2..7, 8.., or conditions as low: x < 3 | high: x > 9"
@@ -220,7 +222,7 @@ func (p *parser) selection(d *Directive, c *clauseRule, rest segment) *Selection
 // instances checks the names of points in a condition of a cross of instances:
 // each has its letter.
 func (p *parser) instances(toks []tok, terms []Term) bool {
-	cross := texts(terms, Term.String)
+	cross := ordered.Map(terms, Term.String)
 	for i, t := range toks {
 		selected := i > 0 && (toks[i-1].tok == token.PERIOD || toks[i-1].isAt())
 		lettered := i+1 < len(toks) && toks[i+1].isAt()

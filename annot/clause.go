@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A clauseRule is the shape of a clause, as a verbRule is that of a verb.
@@ -60,14 +62,14 @@ func findClause(name string) *clauseRule {
 // clause parses what follows one semicolon.
 func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[string]bool) {
 	if len(seg.toks) == 0 {
-		p.errorf(p.start(seg), "clauses: "+strings.Join(texts(clauses, func(c clauseRule) string { return c.form }), ", "), "a clause is missing after the semicolon")
+		p.errorf(p.start(seg), "clauses: "+strings.Join(ordered.Map(clauses, func(c clauseRule) string { return c.form }), ", "), "a clause is missing after the semicolon")
 		return
 	}
 	word := seg.toks[0]
 	c := findClause(word.text())
 	switch {
 	case c == nil:
-		p.errorf(word.off, didYouMean(word.text(), "clauses", texts(clauses, func(c clauseRule) string { return c.name })), "unknown clause %s", word.text())
+		p.errorf(word.off, didYouMean(word.text(), "clauses", ordered.Map(clauses, func(c clauseRule) string { return c.name })), "unknown clause %s", word.text())
 	case rule.verb.Control():
 		p.errorf(word.off, "leave it out", "%s takes no clauses", rule.verb)
 	case given[c.name]:
@@ -84,7 +86,7 @@ func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[str
 	case rule.refuses(c.name) != "":
 		p.errorf(word.off, "leave it out", "%s takes no %s: %s", rule.verb, c.name, rule.refuses(c.name))
 	case !c.isFor(rule.verb):
-		p.errorf(word.off, "leave it out: it is for "+strings.Join(texts(c.verbs, func(v Verb) string { return string(v) }), ", "), "%s takes no %s", rule.verb, c.name)
+		p.errorf(word.off, "leave it out: it is for "+strings.Join(ordered.Map(c.verbs, func(v Verb) string { return string(v) }), ", "), "%s takes no %s", rule.verb, c.name)
 	default:
 		given[c.name] = true
 		p.clauseValue(d, c, seg.from(1), word.off)

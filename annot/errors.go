@@ -6,6 +6,8 @@ import (
 	"go/token"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // An Error is one fault in a directive or a sidecar file.
@@ -56,7 +58,7 @@ type Errors []*Error
 func (es Errors) Error() string {
 	sorted := slices.Clone(es)
 	sorted.Sort()
-	return strings.Join(texts(sorted, (*Error).Error), "\n")
+	return strings.Join(ordered.Map(sorted, (*Error).Error), "\n")
 }
 
 // Fatal reports whether anything in the list forbids writing output: an

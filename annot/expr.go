@@ -9,6 +9,8 @@ import (
 	"go/token"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // expr parses a segment that has at least one token, or an empty one between
@@ -44,7 +46,7 @@ func (p *parser) exprs(segs []segment) (list []Expr) {
 
 // Text is a list of expressions as written.
 func Text(list []Expr) string {
-	return strings.Join(texts(list, func(e Expr) string { return e.Text }), ", ")
+	return strings.Join(ordered.Map(list, func(e Expr) string { return e.Text }), ", ")
 }
 
 // selectors is the text of a span with a dot for every @, so that P@a reads as

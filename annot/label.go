@@ -61,7 +61,7 @@ func labels(first *ast.LabeledStmt) (names []string, inner ast.Stmt) {
 
 // needsLabel reports whether a break or continue may name the label of s.
 func needsLabel(s ast.Stmt) bool {
-	return gocode.IsLoop(s) || gocode.HasClauses(s)
+	return gocode.IsLoop(s) || gocode.Clauses(s) != nil
 }
 
 // gotoOneOf returns the first of the labels that a goto in fn leads to, or "".

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 const manual = "../docs/reference/annotations.md"
@@ -16,8 +18,8 @@ func TestManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := replaceTable(t, string(page), texts(verbs, verbRow), "verb", "meaning")
-	want = replaceTable(t, want, texts(clauses, clauseRow), "clause", "meaning")
+	want := replaceTable(t, string(page), ordered.Map(verbs, verbRow), "verb", "meaning")
+	want = replaceTable(t, want, ordered.Map(clauses, clauseRow), "clause", "meaning")
 	if want == string(page) {
 		return
 	}

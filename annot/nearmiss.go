@@ -1,6 +1,10 @@
 package annot
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/tool/spell"
+)
 
 // nearMiss returns the right spelling of a comment that was probably meant as
 // a directive but does not have its form, such as // ijon:max x or
@@ -24,7 +28,7 @@ func (c *comment) nearMiss() (right string, ok bool) {
 	args := word[len(verb):]
 	rule := findVerb(strings.ToLower(verb))
 	if rule == nil && tight {
-		rule = findVerb(Nearest(verb, verbNames()))
+		rule = findVerb(spell.Nearest(verb, verbNames()))
 	}
 	if rule == nil || args != "" && !strings.ContainsRune(blank+";", rune(args[0])) {
 		return "", false

@@ -8,6 +8,7 @@ import (
 	"sort"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Place says where an inline directive is among the statements around it.
@@ -65,7 +66,7 @@ type Watched struct {
 // embedded one is the name of its type.
 func (w *Watched) Names() []string {
 	if len(w.Field.Names) > 0 {
-		return texts(w.Field.Names, (*ast.Ident).String)
+		return ordered.Map(w.Field.Names, (*ast.Ident).String)
 	}
 	if name := TypeName(w.Field.Type); name != "" {
 		return []string{name}
@@ -264,7 +265,7 @@ func (l *locator) statementList(path []ast.Node, c *comment) (block ast.Node, la
 		}
 		return n, false
 	case *ast.CaseClause, *ast.CommClause:
-		if opening(n) <= pos {
+		if Opening(n) <= pos {
 			return n, false
 		}
 	case *ast.LabeledStmt:
@@ -276,7 +277,7 @@ func (l *locator) statementList(path []ast.Node, c *comment) (block ast.Node, la
 // isClauses reports whether the last node of a path is the body of a switch or
 // select.
 func isClauses(path []ast.Node) bool {
-	return len(path) >= 2 && gocode.HasClauses(path[len(path)-2])
+	return len(path) >= 2 && gocode.Clauses(path[len(path)-2]) != nil
 }
 
 // clauseAbove returns the clause of a switch or select whose statements a
@@ -318,8 +319,8 @@ func Statements(block ast.Node) []ast.Stmt {
 	return nil
 }
 
-// opening is where the statements of a block or clause may begin.
-func opening(block ast.Node) token.Pos {
+// Opening is where the statements of a block or clause may begin.
+func Opening(block ast.Node) token.Pos {
 	switch b := block.(type) {
 	case *ast.BlockStmt:
 		return b.Lbrace + 1
@@ -343,7 +344,7 @@ func (l *locator) index(pl *Placed) {
 	if pl.Index < len(list) {
 		pl.Before = list[pl.Index]
 	}
-	end := opening(pl.Block)
+	end := Opening(pl.Block)
 	if pl.Index > 0 {
 		pl.After = list[pl.Index-1]
 		end = pl.After.End()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // A Sidecar is a parsed .ijon file: annotations for code that may not be
@@ -232,7 +233,7 @@ func (p *sidecarParser) line(s span) {
 		}
 		hint := didYouMean(keyword, "lines", sidecarLines)
 		isIndented := p.position(s.lo).Column > 1
-		if strings.ContainsAny(keyword[:1], ";:|&") || isIndented && Nearest(keyword, sidecarLines) == "" {
+		if strings.ContainsAny(keyword[:1], ";:|&") || isIndented && spell.Nearest(keyword, sidecarLines) == "" {
 			hint = "to continue the line above, end it with a backslash; " + hint
 		}
 		p.errorf(s.lo, hint, "unknown line %s", keyword)

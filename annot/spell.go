@@ -7,10 +7,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
-// Nearest returns the candidate that word was probably meant to be, or "". Case does
-// not count.
-func Nearest(word string, candidates []string) string { return spell.Nearest(word, candidates) }
-
 // hardware is what verbs and clauses are called in SystemVerilog.
 var hardware = map[string]string{
 	"covergroup": "group", "coverpoint": "point", "sequence": "seq", "transition": "trans",

@@ -135,9 +135,6 @@ func findVerb(name string) *verbRule {
 }
 
 // verbNames lists the verbs of the language.
-func verbNames() []string { return texts(verbs, func(r verbRule) string { return string(r.verb) }) }
-
-// texts is the text of each element of a list.
-func texts[T any](list []T, of func(T) string) []string {
-	return ordered.Map(list, of)
+func verbNames() []string {
+	return ordered.Map(verbs, func(r verbRule) string { return string(r.verb) })
 }

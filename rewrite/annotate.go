@@ -47,11 +47,9 @@ func enclosingName(f *file, offset int) string {
 // in d's place would see.
 func lookupPos(d *annot.Placed) token.Pos {
 	if d.After == nil {
-		switch b := d.Block.(type) {
-		case *ast.CaseClause:
-			return b.Colon
-		case *ast.CommClause:
-			return b.Colon
+		switch d.Block.(type) {
+		case *ast.CaseClause, *ast.CommClause:
+			return annot.Opening(d.Block) - 1 // the colon
 		}
 		return d.Block.Pos() + 1
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -59,12 +60,12 @@ func (prog *program) hasConstLines() bool {
 func (prog *program) changeConstants(ctx context.Context, k *checker, loaded []*packages.Package) (lines []*constLine, err error) {
 	for _, s := range prog.sidecars {
 		for _, sp := range s.Packages {
-			i := slices.IndexFunc(loaded, func(p *packages.Package) bool { return p.ID == sp.Path })
-			if i < 0 {
+			p := ordered.Find(loaded, func(p *packages.Package) bool { return p.ID == sp.Path })
+			if p == nil {
 				continue // planSidecarPackage reports it
 			}
 			for _, c := range sp.Consts {
-				l := &constLine{Const: c, pkg: loaded[i]}
+				l := &constLine{Const: c, pkg: p}
 				l.err = l.resolve(lines)
 				lines = append(lines, l)
 			}
@@ -184,12 +185,10 @@ func (l *constLine) misfit(why string) *annot.Error {
 
 // planConst reports what has become of a const line.
 func (prog *program) planConst(line *annot.Const) *annot.Error {
-	lines := prog.cfg.checked.constants
-	i := slices.IndexFunc(lines, func(l *constLine) bool { return l.Pos == line.Pos })
-	if i < 0 {
+	l := ordered.Find(prog.cfg.checked.constants, func(l *constLine) bool { return l.Pos == line.Pos })
+	if l == nil {
 		return annot.ErrorAt(line.Pos, "edit the test files", "const does not reach into test files")
 	}
-	l := lines[i]
 	if l.err != nil {
 		return l.err
 	}

@@ -146,7 +146,7 @@ func branches(body *ast.BlockStmt) (list []branch) {
 // innermost returns the statement that a branch without a label leaves or goes on with.
 func innermost(stack []ast.Node, tok token.Token) ast.Node {
 	for _, n := range slices.Backward(stack) {
-		if gocode.IsLoop(n) || gocode.HasClauses(n) && tok != token.CONTINUE {
+		if gocode.IsLoop(n) || gocode.Clauses(n) != nil && tok != token.CONTINUE {
 			return n
 		}
 	}

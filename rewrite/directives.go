@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Directive is one that somebody wrote, and what became of it.
@@ -179,8 +180,8 @@ func (prog *program) blame(list []*Directive, faults annot.Errors) (rest annot.E
 		holds := func(d *Directive) bool {
 			return d.From == "sidecar" || d.Pos.Column <= e.Pos.Column && e.Pos.Column <= d.end
 		}
-		if i := slices.IndexFunc(same, holds); i >= 0 {
-			same[i].fault(e)
+		if d := ordered.Find(same, holds); d != nil {
+			d.fault(e)
 		} else {
 			rest = append(rest, e)
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -56,18 +57,13 @@ func (c *Config) aim(name string) (is func(*file) bool, err error) {
 	case err == nil:
 		c.Dir, c.Patterns = filepath.Dir(onDisk), []string{"."}
 		is = func(f *file) bool { return modfiles.Same(f.name, onDisk) }
-	case filepath.IsAbs(name) || strings.HasPrefix(name, ".") || isDir(filepath.Dir(onDisk)):
+	case filepath.IsAbs(name) || strings.HasPrefix(name, ".") || fspath.IsDir(filepath.Dir(onDisk)):
 		return nil, fmt.Errorf("%s: no such file", name)
 	default:
 		c.Patterns = []string{path.Dir(name)}
 		is = func(f *file) bool { return f.pkg.PkgPath+"/"+filepath.Base(f.name) == name }
 	}
 	return is, c.addAnnotated()
-}
-
-func isDir(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
 }
 
 // addAnnotated adds the packages of the sidecars to the patterns. What is

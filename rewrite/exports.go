@@ -17,6 +17,7 @@ import (
 	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
@@ -80,8 +81,7 @@ func (c *exportCache) file(p *packages.Package) string {
 }
 
 func (c *exportCache) has(p *packages.Package) bool {
-	_, err := os.Stat(c.file(p))
-	return err == nil
+	return fspath.Exists(c.file(p))
 }
 
 // link notes the file that the go command has compiled for a package.

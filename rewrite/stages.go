@@ -124,7 +124,7 @@ func spellings(found []*annotation, isEvent bool) (names []string) {
 func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
 	prog.suspicions.missingPlaces = append(prog.suspicions.missingPlaces, stage)
 	names := prog.annotations.placeNames()
-	switch elsewhere := prog.beyond.withPlace(stage); {
+	switch elsewhere := prog.beyond.withAny(isPlaceOf(stage)); {
 	case stage.Package != "" && slices.Contains(names, stage.Name) && len(elsewhere) == 0:
 		return annot.ErrorAt(stage.Pos, "write "+stage.Name+" alone",
 			"no package %s has an annotation %s", stage.Package, stage.Name)
@@ -208,9 +208,6 @@ func isPlaceOf(stage *annot.Stage) func(*packages.Package, *annot.Placed) bool {
 	}
 }
 
-// withPlace returns the packages of the main module that have the annotation of a stage.
-func (b *beyond) withPlace(stage *annot.Stage) []string { return b.withAny(isPlaceOf(stage)) }
-
 // withMissingStages returns the packages that have what suspicions name, and that the plan lacks. The build of a
 // harness gets only those that it links.
 func (b *beyond) withMissingStages() (paths []string) {
@@ -229,7 +226,7 @@ func (b *beyond) withMissingStages() (paths []string) {
 	}
 	paths = b.find(missing.areIn)
 	for _, stage := range missing.missingPlaces {
-		paths = append(paths, b.withPlace(stage)...) // also in test files
+		paths = append(paths, b.withAny(isPlaceOf(stage))...) // also in test files
 	}
 	return paths
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
+	"github.com/ijongo/ijongo/internal/base/worktime"
 )
 
 // A Job is one failure, and how to explain it.
@@ -37,13 +38,13 @@ func (j *Job) Run(ctx context.Context) (r Result, err error) {
 		return r, fmt.Errorf("the scenario does not fail (%v):\n%s", err, output)
 	}
 	var stderr strings.Builder
-	cmd, before := exec.CommandContext(ctx, j.Command, "explain", timeout, "-time=0", "-markdown", j.Out+".md", j.Scenario), rig.CPU(os.Getpid())
+	cmd, before := exec.CommandContext(ctx, j.Command, "explain", timeout, "-time=0", "-markdown", j.Out+".md", j.Scenario), worktime.TreeCPU(os.Getpid())
 	cmd.Stderr = &stderr
 	screen, err := cmd.Output()
 	if rig.Reap(); err != nil {
 		return r, fmt.Errorf("ijongo explain: %w\n%s", err, &stderr)
 	}
-	r.CPU = (rig.CPU(os.Getpid()) - before).Round(100 * time.Millisecond).Seconds()
+	r.CPU = (worktime.TreeCPU(os.Getpid()) - before).Round(100 * time.Millisecond).Seconds()
 	r.Lines, r.Confirmed = strings.Count(string(screen), "\n"), strings.Contains(string(screen), "\nCause: ")
 	return r, os.WriteFile(j.Out+".txt", screen, 0o644)
 }

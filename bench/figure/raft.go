@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/bench/mutant"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // rulesFile has the faults that are injected into etcd/raft.
@@ -83,10 +83,7 @@ func copyMutant(ctx context.Context, dir, name string) (example string, err erro
 	if isExample {
 		harness = mutant.Example
 	}
-	var m mutant.Mutant
-	if i := slices.IndexFunc(mutants, func(m mutant.Mutant) bool { return m.Name == name }); i >= 0 {
-		m = mutants[i]
-	}
+	m := ordered.Find(mutants, func(m mutant.Mutant) bool { return m.Name == name })
 	if err := os.RemoveAll(dir); err != nil {
 		return "", err
 	}

@@ -125,11 +125,8 @@ func limitOf(r *runner.Record) string {
 
 // distinct lists the values that a field has in some records.
 func distinct(records runner.Records, field func(*runner.Record) string) string {
-	values := map[string]bool{}
-	for _, r := range records {
-		values[field(&r)] = true
-	}
-	return strings.Join(slices.Sorted(maps.Keys(values)), "; ")
+	values := ordered.Map(records, func(r runner.Record) string { return field(&r) })
+	return strings.Join(ordered.Distinct(values), "; ")
 }
 
 // surprises lists the failures that were credited to no bug. Many campaigns may meet the same one, which gets one row.

@@ -6,13 +6,7 @@ import (
 	"strconv"
 	"syscall"
 	"time"
-
-	"github.com/ijongo/ijongo/internal/base/worktime"
 )
-
-// CPU is the CPU time of a process and of its descendants, including those that have
-// ended and were waited for. Linux only.
-func CPU(root int) time.Duration { return worktime.TreeCPU(root) }
 
 // ChildrenCPU is the CPU time of all children that have been waited for, and of theirs.
 func ChildrenCPU() time.Duration {

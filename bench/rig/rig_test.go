@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/worktime"
 )
 
 func TestStats(t *testing.T) {
@@ -42,7 +44,7 @@ func TestCPU(t *testing.T) {
 		end.Close()
 		c.Wait()
 	}()
-	for begin := time.Now(); CPU(c.Process.Pid) < 50*time.Millisecond; time.Sleep(10 * time.Millisecond) {
+	for begin := time.Now(); worktime.TreeCPU(c.Process.Pid) < 50*time.Millisecond; time.Sleep(10 * time.Millisecond) {
 		if time.Since(begin) > 5*time.Minute {
 			t.Fatal("nothing was seen to be used")
 		}

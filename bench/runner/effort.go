@@ -3,6 +3,7 @@ package runner
 import (
 	"regexp"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -53,10 +54,5 @@ func effortOf(bugs []Bug, crosses []cover.Cross, account *wire.Account, failed m
 }
 
 func binOf(row wire.CrossRow, column string) wire.CrossBin {
-	for _, b := range row.Bins {
-		if b.Column == column {
-			return b
-		}
-	}
-	return wire.CrossBin{}
+	return ordered.Find(row.Bins, func(b wire.CrossBin) bool { return b.Column == column })
 }

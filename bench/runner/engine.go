@@ -12,11 +12,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -147,7 +147,7 @@ func (e *engineRun) watch(cmd *exec.Cmd, pattern string) error {
 			running = false
 			cpu = max(cpu, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
 		case <-time.After(pollEvery):
-			cpu = max(cpu, rig.CPU(cmd.Process.Pid))
+			cpu = max(cpu, worktime.TreeCPU(cmd.Process.Pid))
 		}
 		n, err := e.collect(pattern, &wire.Spent{CPU: e.earlier + cpu})
 		if err := cmp.Or(err, e.watcher.err); err != nil {

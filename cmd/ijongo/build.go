@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
@@ -33,7 +34,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return err
 	}
 	f.out = cmp.Or(f.out, t.Name+".afl")
-	if isDirectory(f.out) {
+	if fspath.IsDir(f.out) {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
 	t.Standalone = true

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/clean"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 )
 
 func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
@@ -19,7 +20,7 @@ func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	var roots []string
 	for _, arg := range fs.Args() {
 		root := strings.TrimSuffix(arg, "/...")
-		if !isDirectory(root) {
+		if !fspath.IsDir(root) {
 			return fmt.Errorf("ijongo clean: %s: no such directory (name a campaign directory, or a directory above it)", root)
 		}
 		roots = append(roots, root)

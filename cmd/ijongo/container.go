@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/command/container"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -56,7 +57,7 @@ func withContainer(ctx context.Context, err error, args []string) error {
 	}
 	in := container.Invocation{
 		GOOS: hostOS, UID: os.Getuid(), GID: os.Getgid(), Dir: dir, Settings: settings, ModCache: cache,
-		Install: install.script, Args: args, Exists: exists,
+		Install: install.script, Args: args, Exists: fspath.Exists,
 	}
 	m := &mounter{Invocation: &in}
 	m.addModule(ctx, dir, writable)
@@ -100,7 +101,7 @@ func (m *mounter) passEnvironment() {
 		}
 	}
 	home, err := os.UserHomeDir()
-	if dir := filepath.Join(home, ".aws"); needsAWS && err == nil && isDirectory(dir) {
+	if dir := filepath.Join(home, ".aws"); needsAWS && err == nil && fspath.IsDir(dir) {
 		m.AWSDir = dir
 	}
 }
@@ -109,7 +110,7 @@ func (m *mounter) passEnvironment() {
 // what it cannot read to the build.
 func variablesBelow(roots []string) (names []string) {
 	for _, root := range ordered.Distinct(roots) {
-		if hasHome(root) && !exists(filepath.Join(root, "go.mod")) {
+		if hasHome(root) && !fspath.Exists(filepath.Join(root, "go.mod")) {
 			continue
 		}
 		_ = fs.WalkDir(os.DirFS(root), ".", func(dir string, d fs.DirEntry, err error) error {
@@ -135,7 +136,7 @@ func goSettings(ctx context.Context) (changed map[string]string, cache string, e
 	}
 	changed["GOWORK"] = env.Get("GOWORK") // go env has the file that it finds
 	out, err := env.Go(ctx, "", "env", "GOMODCACHE")
-	if dir := strings.TrimSpace(string(out)); isDirectory(dir) {
+	if dir := strings.TrimSpace(string(out)); fspath.IsDir(dir) {
 		cache = dir
 	}
 	return changed, cache, err
@@ -161,19 +162,4 @@ func (e *containerError) hint() string {
 			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"
 	}
 	return text
-}
-
-// nearest returns the innermost directory around dir that has a file, or "".
-func nearest(dir, file string) string {
-	for ; !exists(filepath.Join(dir, file)); dir = filepath.Dir(dir) {
-		if dir == filepath.Dir(dir) {
-			return ""
-		}
-	}
-	return dir
-}
-
-func exists(name string) bool {
-	_, err := os.Stat(name)
-	return err == nil
 }

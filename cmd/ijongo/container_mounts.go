@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/container"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
@@ -38,7 +39,7 @@ var ofImage = regexp.MustCompile(`^/((dev|proc|sys|usr/local/go)(/.*)?|go|etc|va
 func (m *mounter) add(name string, a access) {
 	switch {
 	case name == filepath.Dir(name) || ofImage.MatchString(name):
-	case hasHome(name) && !exists(filepath.Join(name, "go.mod")):
+	case hasHome(name) && !fspath.Exists(filepath.Join(name, "go.mod")):
 		if a == writable {
 			m.withheld = name
 		}
@@ -52,22 +53,21 @@ func (m *mounter) add(name string, a access) {
 // hasHome reports whether the user's home directory is dir, or below it.
 func hasHome(dir string) bool {
 	home, _ := os.UserHomeDir() // without one, Rel fails
-	rel, err := filepath.Rel(dir, home)
-	return err == nil && filepath.IsLocal(rel)
+	return fspath.Within(dir, home)
 }
 
 // addModule mounts the module and the workspace around a place, or else the place itself. What they use or replace
 // modules with, and their repository, are only read.
 func (m *mounter) addModule(ctx context.Context, place string, a access) {
 	var files []string
-	if mod := nearest(place, "go.mod"); mod != "" {
+	if mod := fspath.Nearest(place, "go.mod"); mod != "" {
 		files = append(files, filepath.Join(mod, "go.mod"))
 	}
 	if work := m.workspaceOf(place); work != "" {
 		files = append(files, work)
 		m.add(work, readOnly) // its directory may be withheld
 	}
-	if nearest(place, "go.mod") == "" {
+	if fspath.Nearest(place, "go.mod") == "" {
 		m.add(place, a)
 	}
 	editsSource := m.Args[0] == "suggest" || m.Args[0] == "strip"
@@ -85,7 +85,7 @@ func (m *mounter) addModule(ctx context.Context, place string, a access) {
 	}
 	m.Git = true
 	m.add(top, readOnly)
-	if storage, err := revision.Storage(ctx, top); err == nil && !isDirectory(filepath.Join(top, ".git")) {
+	if storage, err := revision.Storage(ctx, top); err == nil && !fspath.IsDir(filepath.Join(top, ".git")) {
 		m.add(storage, readOnly)
 	}
 	if m.Args[0] == "init" && hasFlag(m.Args, "workflow") {
@@ -109,7 +109,7 @@ func (m *mounter) workspaceOf(place string) string {
 func (m *mounter) addOutput(name string, missing *[]string) {
 	for _, alias := range throughLinks(name) {
 		m.add(alias, writable)
-		if !exists(alias) && slices.Contains(m.Mounts, alias) {
+		if !fspath.Exists(alias) && slices.Contains(m.Mounts, alias) {
 			*missing = append(*missing, alias)
 		}
 	}
@@ -117,7 +117,7 @@ func (m *mounter) addOutput(name string, missing *[]string) {
 
 // addInput mounts a path that the command only reads, if it exists.
 func (m *mounter) addInput(name string) {
-	if exists(name) {
+	if fspath.Exists(name) {
 		for _, alias := range throughLinks(name) {
 			m.add(alias, readOnly)
 		}
@@ -127,13 +127,13 @@ func (m *mounter) addInput(name string) {
 // addOperand mounts the module or the campaign directory of a path, or else only the path.
 func (m *mounter) addOperand(ctx context.Context, name string, a access) {
 	name, _, _ = strings.Cut(name, string(filepath.Separator)+"...")
-	if !exists(name) {
+	if !fspath.Exists(name) {
 		return
 	}
 	for _, alias := range throughLinks(name) {
-		if nearest(alias, "go.mod") != "" || exists(filepath.Join(alias, "go.work")) {
+		if fspath.Nearest(alias, "go.mod") != "" || fspath.Exists(filepath.Join(alias, "go.work")) {
 			m.addModule(ctx, alias, a)
-		} else if campaign := nearest(alias, "campaign.json"); campaign != "" {
+		} else if campaign := fspath.Nearest(alias, "campaign.json"); campaign != "" {
 			m.add(campaign, a)
 		} else {
 			m.add(alias, readOnly)
@@ -152,12 +152,12 @@ func (m *mounter) addArgs(ctx context.Context) {
 		case use == inputPath:
 			file, _, _ := strings.Cut(name, "@") // as in -dict FILE@LEVEL
 			m.addInput(name)
-			if !isDirectory(file) {
+			if !fspath.IsDir(file) {
 				m.addInput(file)
 			}
 		case use == namedPath:
 			_, path, _ := strings.Cut(arg.value, "=")
-			if path = m.pathOf(path); isDirectory(path) {
+			if path = m.pathOf(path); fspath.IsDir(path) {
 				m.addOperand(ctx, path, readOnly)
 			} else {
 				m.addInput(path)
@@ -168,13 +168,13 @@ func (m *mounter) addArgs(ctx context.Context) {
 			m.addOutput(name, &m.NewDirs)
 		case use == replacedDir:
 			m.addOutput(filepath.Dir(name), &m.NewDirs)
-		case command == "init" && nearest(name, "go.mod") == "": // it may be meant for the disk of the server
+		case command == "init" && fspath.Nearest(name, "go.mod") == "": // it may be meant for the disk of the server
 		default:
 			for _, dir := range patterns.ModuleDirs(filepath.ToSlash(arg.value)) {
 				m.addModule(ctx, dir, operands)
 			}
 			m.addOperand(ctx, name, operands)
-			if command == "minimize" && !hasFlag(m.Args, "o") && exists(name) && !isDirectory(name) {
+			if command == "minimize" && !hasFlag(m.Args, "o") && fspath.Exists(name) && !fspath.IsDir(name) {
 				m.addOutput(name+".min", &m.NewFiles)
 			}
 		}
@@ -220,7 +220,7 @@ func throughLinks(name string) []string {
 		for link := names[i]; link != filepath.Dir(link) && !ofImage.MatchString(link); link = filepath.Dir(link) {
 			target, err := os.Readlink(link)
 			next := filepath.Join(modfiles.Resolve(filepath.Dir(link), target), names[i][len(link):])
-			if err == nil && exists(link) && !slices.Contains(names, next) {
+			if err == nil && fspath.Exists(link) && !slices.Contains(names, next) {
 				names = append(names, next)
 			}
 		}
@@ -249,14 +249,9 @@ func dirsOf(file string) (dirs []string) {
 	}
 	for _, name := range names {
 		name = modfiles.Resolve(filepath.Dir(file), name)
-		if isDirectory(name) {
+		if fspath.IsDir(name) {
 			dirs = append(dirs, throughLinks(filepath.Clean(name))...)
 		}
 	}
 	return dirs
-}
-
-func isDirectory(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
 }

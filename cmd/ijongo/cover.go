@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -43,7 +44,7 @@ func coverSummaries() map[string]string {
 
 // misspelledSubcommand returns an error if the first argument is not a file, and is almost the name of a subcommand.
 func misspelledSubcommand(args []string) error {
-	if len(args) == 0 || strings.HasPrefix(args[0], "-") || exists(args[0]) {
+	if len(args) == 0 || strings.HasPrefix(args[0], "-") || fspath.Exists(args[0]) {
 		return nil
 	}
 	if hint := spell.Hint(args[0], slices.Sorted(maps.Keys(coverCommands))); hint != "" {
@@ -160,14 +161,10 @@ func readProfiles(fs *flag.FlagSet, stderr io.Writer) (*cover.Profile, error) {
 	if err != nil {
 		return nil, err
 	}
-	printNotes(stderr, notes)
-	return p, nil
-}
-
-func printNotes(w io.Writer, notes []string) {
 	for _, n := range notes {
-		fmt.Fprintf(w, "ijongo: %s\n", n)
+		fmt.Fprintf(stderr, "ijongo: %s\n", n)
 	}
+	return p, nil
 }
 
 // testName matches a test as the runtime names it: PACKAGE.TestXxx.
@@ -181,7 +178,7 @@ func again(paths []string, first string) string {
 		homes, _ := cover.Homes(dir) // on an error, only dir is searched
 		for _, home := range append(homes, dir) {
 			file := filepath.Join(home, cover.InputsDir, first)
-			if exists(file) {
+			if fspath.Exists(file) {
 				return selfCommand("replay", pathArg(file))
 			}
 		}

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -25,7 +25,8 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	if fs.NArg() != 1 {
 		return errors.New("ijongo expand: no file, or several (name one, such as ./raft.go, or go.etcd.io/raft/v3/raft.go of a dependency)")
 	}
-	if _, err := os.Stat(fs.Arg(0)); err == nil && c.Sidecars == nil { // not a file of a dependency
+	if fspath.Exists(fs.Arg(0)) && c.Sidecars == nil { // not a file of a dependency
+		var err error
 		if c.Sidecars, err = buildid.Sidecars(filepath.Dir(fs.Arg(0))); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
@@ -75,7 +76,7 @@ func spareCaches(ctx context.Context, stderr io.Writer) (env []string, err error
 	// Without a go command, the first step that needs one says so.
 	out, _ := goenv.From(ctx).With(env...).With("GOTOOLCHAIN=local").Go(ctx, "", "env", "GOMODCACHE")
 	modules := strings.TrimSpace(string(out))
-	if !exists(modules) && (modules == "" || !posix.CanCreate(modules)) { // one that exists may be complete
+	if !fspath.Exists(modules) && (modules == "" || !posix.CanCreate(modules)) { // one that exists may be complete
 		env = append(env, "GOPATH="+filepath.Join(dir, "go"))
 	}
 	return env, nil

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -62,7 +63,7 @@ func buildCommand(ctx context.Context, root, out string, patterns, instrumented 
 		return "", fmt.Errorf("go env GOWORK: %w", err)
 	}
 	want := filepath.Join(out, "go.work")
-	if !exists(want) {
+	if !fspath.Exists(want) {
 		want = "off"
 	}
 	if work := strings.TrimSpace(string(have)); work != "" && work != want {

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
@@ -44,7 +45,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	case !*cluster && (*run != "" || givenFlags(fs)["timeout"]):
 		return errors.New("ijongo suggest: -run and -timeout are for -cluster")
 	}
-	if exists(*out) {
+	if fspath.Exists(*out) {
 		return fmt.Errorf("ijongo suggest: -o %s: the file is there already (choose another name)", *out)
 	}
 	var list []suggest.Suggestion

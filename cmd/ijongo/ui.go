@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
@@ -106,7 +107,7 @@ func campaignSources(ctx context.Context, dir string) (*source.Finder, error) {
 	if err != nil {
 		return nil, err
 	}
-	return source.New(ctx, nearest(pkg, "go.mod")), nil
+	return source.New(ctx, fspath.Nearest(pkg, "go.mod")), nil
 }
 
 func feed(ctx context.Context, s *screen.Screen, dir string) error {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -141,7 +142,7 @@ func hasTransition(trans *ijon.Item, states []ijon.Bin) bool {
 func CoveragePath(path string) string {
 	if _, err := os.Stat(path); err != nil {
 		text := strings.TrimSuffix(path, ".json") + ".txt"
-		if _, err := os.Stat(text); err == nil {
+		if fspath.Exists(text) {
 			return text
 		}
 	}

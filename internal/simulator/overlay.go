@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
@@ -95,8 +96,7 @@ func (tc *toolchain) name() string {
 
 // downloaded reports whether the Go lies in the module cache.
 func (tc *toolchain) downloaded() bool {
-	rel, err := filepath.Rel(tc.GOMODCACHE, tc.GOROOT)
-	return err == nil && filepath.IsLocal(rel)
+	return fspath.Within(tc.GOMODCACHE, tc.GOROOT)
 }
 
 // link makes a link to the Go, and uses it.
@@ -194,7 +194,7 @@ func (tc *toolchain) write(cache string, files map[string]string) (string, error
 	fmt.Fprintf(hash, "%s\n%t\n%s", tc.GOROOT, tc.untested, list)
 	dir := filepath.Join(cache, fmt.Sprintf("%s-%.8x", tc.name(), hash.Sum(nil)))
 	overlay := filepath.Join(dir, "overlay.json")
-	if _, err := os.Stat(overlay); err == nil {
+	if fspath.Exists(overlay) {
 		return overlay, nil
 	}
 	if !tc.untested {

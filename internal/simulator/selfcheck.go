@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
@@ -36,7 +37,7 @@ func buildSeen(ctx context.Context, dir, overlay string) (string, error) {
 // remembers a success beside the overlay, because the check takes a few seconds.
 func (tc *toolchain) checkSelf(ctx context.Context, overlay string) error {
 	passed := filepath.Join(filepath.Dir(overlay), "checked")
-	if _, err := os.Stat(passed); err == nil {
+	if fspath.Exists(passed) {
 		return nil
 	}
 	dir, err := os.MkdirTemp("", "ijongo-check-")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
@@ -55,10 +56,7 @@ func (at *Place) fieldsOf(list *ast.FieldList, typ string) (names []string) {
 }
 
 func isNamed(t types.Type, p *types.Package, name string) bool {
-	if ptr, ok := types.Unalias(t).(*types.Pointer); ok {
-		t = ptr.Elem()
-	}
-	named, ok := types.Unalias(t).(*types.Named)
+	named, ok := gocode.Indirect(t).(*types.Named)
 	return ok && named.Obj().Name() == name && named.Obj().Pkg() == p
 }
 

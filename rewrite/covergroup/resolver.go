@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // A resolver checks a group and makes its spec. What is wrong is reported once,
@@ -90,7 +91,7 @@ func (r *resolver) valueOf(p *point, e *annot.Expr) constant.Value {
 // instead is the hint for an unknown name: the one that was meant, all that
 // there are, or what else to write.
 func instead(name string, names []string, otherwise string) string {
-	if near := annot.Nearest(name, names); near != "" && len(name) > 1 {
+	if near := spell.Nearest(name, names); near != "" && len(name) > 1 {
 		return "did you mean " + near + "?"
 	}
 	if len(names) == 0 || len(names) > 12 {

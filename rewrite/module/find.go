@@ -15,6 +15,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/internal/gobuild/packed"
@@ -87,8 +88,7 @@ func RequiredRuntime(gomod string) (string, error) {
 
 // IsRoot reports whether dir has a go.mod.
 func IsRoot(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, "go.mod"))
-	return err == nil
+	return fspath.Exists(filepath.Join(dir, "go.mod"))
 }
 
 // Root returns the directory of the module around dir, which is absolute and need not exist.
@@ -190,7 +190,7 @@ func Runner(ctx context.Context, dir string) func(args ...string) ([]byte, error
 
 // checkVendor refuses a workspace that is built from its vendor folder.
 func checkVendor(w *modfiles.Workspace) error {
-	if _, err := os.Stat(filepath.Join(w.Dir, "vendor", "modules.txt")); err == nil {
+	if fspath.Exists(filepath.Join(w.Dir, "vendor", "modules.txt")) {
 		return fmt.Errorf("%s: a vendored workspace is not supported (set GOWORK=off to instrument the module alone)", w.Name)
 	}
 	return nil
@@ -207,7 +207,7 @@ func (b *Build) Patterns(ctx context.Context, in string, patterns []string) ([]s
 		folder, rest, tree := strings.Cut(pattern, "/...")
 		dir := modfiles.Resolve(in, folder)
 		gomod, err := findGoMod(dir)
-		if err != nil || modfiles.Same(filepath.Dir(gomod), b.Main.Dir) || !inside(b.Main.Dir, dir) {
+		if err != nil || modfiles.Same(filepath.Dir(gomod), b.Main.Dir) || !fspath.Within(b.Main.Dir, dir) {
 			continue
 		}
 		f, err := modfiles.Parse(gomod)

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/semver"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -148,7 +149,7 @@ func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
 	switch {
 	case r.New.Version != "":
 		return r.New.Path
-	case !absolute && (inside(m.Dir, target) || c.nested(m) && inside(c.Main.Dir, target)):
+	case !absolute && (fspath.Within(m.Dir, target) || c.nested(m) && fspath.Within(c.Main.Dir, target)):
 		return r.New.Path
 	case c.Portable && m == c.Main && (c.work == nil || len(c.work.File.Use) == 1): // the modules of a workspace have to agree
 		return "./" + c.link(target)

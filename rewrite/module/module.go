@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
@@ -68,7 +69,7 @@ func (b *Build) Holding(path, version, built, dir string) *Module {
 // are: relative to the root of the main one, or after MODULE@VERSION.
 func (b *Build) Show(name string) string {
 	for _, m := range append([]*Module{b.Main}, b.deps...) {
-		if !inside(m.Dir, name) {
+		if !fspath.Within(m.Dir, name) {
 			continue
 		}
 		if m.Built == "" { // also in other modules of a workspace, whose file names may be the same
@@ -108,7 +109,7 @@ func fromFolder(from, to string) string {
 
 // nested reports whether a module is in the directory of the main one, and so has
 // its place in the copy.
-func (b *Build) nested(m *Module) bool { return inside(b.Main.Dir, m.Dir) }
+func (b *Build) nested(m *Module) bool { return fspath.Within(b.Main.Dir, m.Dir) }
 
 // place says where a module beside the main one is in the copy.
 func (b *Build) place(m *Module) string {
@@ -159,10 +160,4 @@ func (m *Module) seenFrom(at string) string {
 		return "./" + m.at
 	}
 	return fromFolder(filepath.FromSlash(at), filepath.FromSlash(m.at))
-}
-
-// inside reports whether path is dir or below it.
-func inside(dir, path string) bool {
-	rel, err := filepath.Rel(dir, path)
-	return err == nil && filepath.IsLocal(rel)
 }

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
@@ -156,7 +157,7 @@ func (c *Copy) inWork(dir string) string {
 			return "./" + m.at
 		}
 	}
-	if inside(c.Main.Dir, dir) {
+	if fspath.Within(c.Main.Dir, dir) {
 		return strings.TrimSuffix("./"+fromFolder(c.Main.Dir, dir), "/.")
 	}
 	return c.outside("", dir)

@@ -1,10 +1,9 @@
 package build
 
 import (
-	"slices"
-
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 )
 
@@ -46,8 +45,8 @@ func firstCheckBeside(dir string) (*annot.Directive, error) {
 			return nil, err
 		}
 		directives := sidecar.Directives()
-		if i := slices.IndexFunc(directives, (*annot.Directive).IsCheck); i >= 0 {
-			return directives[i], nil
+		if check := ordered.Find(directives, (*annot.Directive).IsCheck); check != nil {
+			return check, nil
 		}
 	}
 	return nil, nil

@@ -107,7 +107,11 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 
 // numbers returns the disturbances of a run as a set.
 func (r *Run) numbers() Set {
-	return ordered.Map(r.Disturbances, func(d Disturbance) int { return d.Number })
+	all := make(Set, len(r.Disturbances))
+	for i, d := range r.Disturbances {
+		all[i] = d.Number
+	}
+	return all
 }
 
 // shorten bisects for the shortest delays that fail, to within a sixteenth. It ignores the

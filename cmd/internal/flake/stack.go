@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
@@ -39,10 +40,7 @@ func (b *Binary) isOwn(f Frame) bool {
 
 // own is the innermost call that is not in the standard library, or the zero Frame.
 func (b *Binary) own(stack []Frame) Frame {
-	if i := slices.IndexFunc(stack, b.isOwn); i >= 0 {
-		return stack[i]
-	}
-	return Frame{}
+	return ordered.Find(stack, b.isOwn)
 }
 
 // yours is the innermost call in the module that is tested, or else in one that it uses.

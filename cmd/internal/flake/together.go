@@ -1,11 +1,14 @@
 package flake
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Meeting says whether a search also runs the tests of a package in one process, where
@@ -79,10 +82,7 @@ func (t *Test) victim(r *Run) *Test {
 	if running := transcribe(r.Log).running; name == "" && len(running) > 0 {
 		name = running[len(running)-1]
 	}
-	if i := slices.IndexFunc(t.members, func(m *Test) bool { return m.Name == name }); i >= 0 {
-		return t.members[i]
-	}
-	return t.members[len(t.members)-1]
+	return cmp.Or(ordered.Find(t.members, func(m *Test) bool { return m.Name == name }), t.members[len(t.members)-1])
 }
 
 // Seeds that are tried before a test alone, or a smaller group, counts as passing.

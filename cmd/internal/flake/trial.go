@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Trial is a test, and how it fares in a search.
@@ -124,11 +126,7 @@ func (t *Trial) add(r *Run, maxDelay time.Duration) {
 
 // find is the failure that has been seen before, or nil.
 func (t *Trial) find(f Failure) *failure {
-	i := slices.IndexFunc(t.seen, func(s *failure) bool { return s.Same(f) })
-	if i < 0 {
-		return nil
-	}
-	return t.seen[i]
+	return ordered.Find(t.seen, func(s *failure) bool { return s.Same(f) })
 }
 
 func (t *Trial) see(f Failure) *failure {

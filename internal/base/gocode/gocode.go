@@ -68,10 +68,7 @@ func Embedded(s *types.Selection) (fields []*types.Var) {
 	t := s.Recv()
 	index := s.Index()
 	for _, i := range index[:len(index)-1] {
-		if ptr, ok := t.Underlying().(*types.Pointer); ok {
-			t = ptr.Elem()
-		}
-		field := t.Underlying().(*types.Struct).Field(i)
+		field := Deref(t).Underlying().(*types.Struct).Field(i)
 		fields = append(fields, field)
 		t = field.Type()
 	}
@@ -161,15 +158,6 @@ func IsLoop(n ast.Node) bool {
 	return false
 }
 
-// HasClauses reports whether a node is a switch or select statement.
-func HasClauses(n ast.Node) bool {
-	switch n.(type) {
-	case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-		return true
-	}
-	return false
-}
-
 // ConstantString returns the value of a constant string, and "" for any other expression.
 func ConstantString(info *types.Info, e ast.Expr) string {
 	if v := info.Types[e].Value; v != nil && v.Kind() == constant.String {
@@ -204,4 +192,33 @@ func ImportPath(spec *ast.ImportSpec) string {
 		panic(err) // the parser has checked it
 	}
 	return path
+}
+
+// Deref returns what a pointer points to, and any other type as it is.
+func Deref(t types.Type) types.Type {
+	if ptr, ok := t.Underlying().(*types.Pointer); ok {
+		return ptr.Elem()
+	}
+	return t
+}
+
+// Indirect is like [Deref], but leaves a named pointer type as it is, and resolves aliases.
+func Indirect(t types.Type) types.Type {
+	if ptr, ok := types.Unalias(t).(*types.Pointer); ok {
+		t = ptr.Elem()
+	}
+	return types.Unalias(t)
+}
+
+// Clauses returns the body of a switch or select statement, and nil for any other node.
+func Clauses(n ast.Node) *ast.BlockStmt {
+	switch s := n.(type) {
+	case *ast.SwitchStmt:
+		return s.Body
+	case *ast.TypeSwitchStmt:
+		return s.Body
+	case *ast.SelectStmt:
+		return s.Body
+	}
+	return nil
 }

@@ -1,5 +1,5 @@
-// Package ordered groups and collects values without the random order of a map, so that equal
-// input gives equal reports.
+// Package ordered has the operations on lists that package slices lacks. None depends on the random order of a map, so
+// equal input gives equal reports.
 package ordered
 
 import (

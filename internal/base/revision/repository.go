@@ -5,23 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/fspath"
 )
 
 // Top returns the top directory of the work tree around an absolute directory, which need not
 // exist. It does not run git.
 func Top(dir string) (top string, ok bool) {
-	for ; ; dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
-			return dir, true
-		}
-		if dir == filepath.Dir(dir) {
-			return "", false
-		}
-	}
+	top = fspath.Nearest(dir, ".git")
+	return top, top != ""
 }
 
 // Storage returns the absolute directory that holds the history of the work tree around dir. That

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/simulator"
@@ -155,7 +156,7 @@ func report(w io.Writer, findings io.Reader, root string) error {
 			return fmt.Errorf("staticcheck: %w", err)
 		}
 		name := filepath.Join("internal", "simulator", "_std", strings.TrimPrefix(f.Location.File, filepath.Join(root, "src")))
-		if _, err := os.Stat(name); err == nil || f.Code == "compile" {
+		if fspath.Exists(name) || f.Code == "compile" {
 			fmt.Fprintf(w, "%s:%d:%d: %s (%s)\n", name, f.Location.Line, f.Location.Column, f.Message, f.Code)
 			n++
 		}

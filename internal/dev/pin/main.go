@@ -28,6 +28,8 @@ import (
 	"strings"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 const (
@@ -110,11 +112,10 @@ func check() error {
 	if len(gomod.Replace)+len(gomod.Exclude) > 0 {
 		return errors.New("go install refuses a go.mod with replace or exclude (remove them)")
 	}
-	i := slices.IndexFunc(gomod.Require, func(r *modfile.Require) bool { return r.Mod.Path == runtimeModule })
-	if i < 0 {
+	version := modfiles.Required(gomod, runtimeModule)
+	if version == "" {
 		return fmt.Errorf("go.mod does not require %s", runtimeModule)
 	}
-	version := gomod.Require[i].Mod.Version
 	lines, err := sumLines(version)
 	if err != nil {
 		return err

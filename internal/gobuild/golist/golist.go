@@ -134,8 +134,8 @@ func (l *Listing) write(file string) error {
 // Built returns the packages of which the tests of the first pattern and the packages of the others are built.
 func (l *Listing) Built() []*Package {
 	roots := slices.Clone(l.Patterns[1:])
-	if i := slices.IndexFunc(l.Packages, func(p *Package) bool { return !p.DepOnly && p.Dir == l.Dir }); i >= 0 {
-		roots = append(roots, l.Packages[i].ImportPath, l.Packages[i].ImportPath+".test")
+	if p := ordered.Find(l.Packages, func(p *Package) bool { return !p.DepOnly && p.Dir == l.Dir }); p != nil {
+		roots = append(roots, p.ImportPath, p.ImportPath+".test")
 	}
 	return l.Closure(roots)
 }

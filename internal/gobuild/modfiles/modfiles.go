@@ -9,6 +9,7 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
@@ -64,8 +65,7 @@ func Parse(name string) (*modfile.File, error) {
 
 // HasVendor reports whether the module or workspace in dir has a vendor directory.
 func HasVendor(dir string) bool {
-	info, err := os.Stat(filepath.Join(dir, "vendor"))
-	return err == nil && info.IsDir()
+	return fspath.IsDir(filepath.Join(dir, "vendor"))
 }
 
 // A Workspace is a go.work.

@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -128,8 +129,7 @@ func (h *harness) sources() (files []string, hasOwnCode bool) {
 }
 
 func exists(name string) bool {
-	_, err := os.Stat(name)
-	return err == nil
+	return fspath.Exists(name)
 }
 
 // scan records the string literals of a file, and whether it calls Machine. It reads the tokens itself, because the

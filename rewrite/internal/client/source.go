@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
@@ -20,7 +21,7 @@ func Source(h *Harness) string {
 	}
 	for _, t := range h.Clients {
 		if w.walk(t, output); named(t) == nil {
-			w.addMethods(indirect(t))
+			w.addMethods(gocode.Indirect(t))
 		}
 	}
 	for _, f := range h.Funcs {

@@ -54,7 +54,7 @@ func (w *walker) addHomes(t types.Type, depth int) {
 	if n := named(t); n != nil {
 		w.homes = ordered.Add(w.homes, n.Obj().Pkg())
 	}
-	if s, ok := indirect(t).Underlying().(*types.Struct); ok && depth < maxFields {
+	if s, ok := gocode.Indirect(t).Underlying().(*types.Struct); ok && depth < maxFields {
 		for f := range s.Fields() {
 			if f.Exported() && types.NewMethodSet(f.Type()).Len() > 0 {
 				w.addHomes(f.Type(), depth+1)
@@ -76,16 +76,9 @@ func (w *walker) isOwn(p *types.Package) bool {
 	return slices.ContainsFunc(w.homes, func(home *types.Package) bool { return owner(home) == owner(p) })
 }
 
-func indirect(t types.Type) types.Type {
-	if p, ok := types.Unalias(t).(*types.Pointer); ok {
-		t = p.Elem()
-	}
-	return types.Unalias(t)
-}
-
 // named returns the declared type that t is or points to, or nil.
 func named(t types.Type) *types.Named {
-	if n, ok := indirect(t).(*types.Named); ok && n.Obj().Pkg() != nil {
+	if n, ok := gocode.Indirect(t).(*types.Named); ok && n.Obj().Pkg() != nil {
 		return n
 	}
 	return nil
@@ -240,7 +233,9 @@ func (w *walker) addMakers(t *types.Named, home *types.Package) {
 		t = types.Unalias(obj.Type()).(*types.Named)
 	}
 	iface, _ := t.Underlying().(*types.Interface)
-	fits := func(u types.Type) bool { return same(indirect(u), t) || iface != nil && types.Implements(u, iface) }
+	fits := func(u types.Type) bool {
+		return same(gocode.Indirect(u), t) || iface != nil && types.Implements(u, iface)
+	}
 	for _, obj := range w.declared(home) {
 		w.addMaker(obj, fits, iface != nil && t.Obj().Exported())
 		if _, isType := obj.(*types.TypeName); isType && iface != nil && !t.Obj().Exported() && fits(types.NewPointer(obj.Type())) {
@@ -250,7 +245,7 @@ func (w *walker) addMakers(t *types.Named, home *types.Package) {
 	for _, p := range w.homes {
 		if p.Path() != home.Path() && p.Complete() {
 			for _, obj := range w.declared(p) {
-				w.addMaker(obj, func(u types.Type) bool { return same(indirect(u), t) }, false)
+				w.addMaker(obj, func(u types.Type) bool { return same(gocode.Indirect(u), t) }, false)
 			}
 		}
 	}
@@ -273,7 +268,7 @@ func (w *walker) addMaker(obj types.Object, fits func(types.Type) bool, conversi
 			return
 		}
 		for _, u := range []types.Type{t, types.NewPointer(t)} {
-			if fits(u) && !slices.ContainsFunc(w.options, func(o types.Type) bool { return same(indirect(o), t) }) {
+			if fits(u) && !slices.ContainsFunc(w.options, func(o types.Type) bool { return same(gocode.Indirect(o), t) }) {
 				w.options = append(w.options, u)
 				w.walk(t, input)
 			}

@@ -263,9 +263,7 @@ func wakes(t types.Type) bool {
 
 // hasPart reports whether a value, or what it points to, has a part whose type matches.
 func hasPart(t types.Type, matches func(types.Type) bool) bool {
-	if pointer, ok := t.Underlying().(*types.Pointer); ok {
-		t = pointer.Elem()
-	}
+	t = gocode.Deref(t)
 	return gocode.FindPart(t, matches) != nil
 }
 

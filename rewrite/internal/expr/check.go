@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // Operands checks expressions where they will stand.
@@ -93,10 +94,7 @@ func (b *Builder) unexportedHint(e *annot.Expr, pos token.Pos, info *types.Info)
 		if sel.Sel.Pos() != pos || t == nil {
 			continue
 		}
-		if ptr, ok := t.Underlying().(*types.Pointer); ok {
-			t = ptr.Elem()
-		}
-		named, ok := types.Unalias(t).(*types.Named)
+		named, ok := types.Unalias(gocode.Deref(t)).(*types.Named)
 		if !ok || named.Obj().Pkg() == nil {
 			break
 		}
@@ -137,7 +135,7 @@ func (b *Builder) near(name string) string {
 	for s := b.Package.Types.Scope().Innermost(b.Pos); s != nil && s != b.Package.Types.Scope(); s = s.Parent() {
 		names = append(names, s.Names()...)
 	}
-	if near := annot.Nearest(name, names); near != "" {
+	if near := spell.Nearest(name, names); near != "" {
 		return "did you mean " + near + "?"
 	}
 	return ""

@@ -217,19 +217,18 @@ func (w *walker) branches(s *ast.IfStmt, before ast.Stmt, lockFollows bool) {
 
 func (w *walker) clauses(body *ast.BlockStmt, e effect, lockFollows bool) {
 	for _, clause := range body.List {
-		var colon token.Pos
 		switch c := clause.(type) {
 		case *ast.CaseClause:
-			colon = c.Colon
 			for _, x := range c.List {
 				w.literals(x)
 			}
 		case *ast.CommClause:
-			if colon = c.Colon; c.Comm != nil {
+			if c.Comm != nil {
 				w.literals(c.Comm)
 			}
 		}
-		o := opening{from: clause.Pos(), to: colon + 1, text: w.text(clause, clause.Pos(), colon+1), effect: e}
+		begin := annot.Opening(clause)
+		o := opening{from: clause.Pos(), to: begin, text: w.text(clause, clause.Pos(), begin), effect: e}
 		w.block(o, annot.Statements(clause), lockFollows)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -215,12 +216,7 @@ func (c *compiler) newName(e ast.Expr) (_ string, isNew bool) {
 }
 
 func (c *compiler) find(text string) *name {
-	for _, n := range c.names {
-		if n.text == text {
-			return n
-		}
-	}
-	return nil
+	return ordered.Find(c.names, func(n *name) bool { return n.text == text })
 }
 
 func (c *compiler) bind(text string, pos token.Position, x operand) {

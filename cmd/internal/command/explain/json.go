@@ -71,26 +71,22 @@ func (r *Report) Record() Record {
 // mapPositions returns the record with another text for each one that has positions. It leaves the report as it is.
 func (rec Record) mapPositions(to func(string) string) Record {
 	stack := func(frames []wire.Frame) []wire.Frame {
-		return mapped(frames, func(f wire.Frame) wire.Frame { f.Pos = to(f.Pos); return f })
+		return ordered.Map(frames, func(f wire.Frame) wire.Frame { f.Pos = to(f.Pos); return f })
 	}
 	place := func(p experiment.Place) experiment.Place { p.Stack = stack(p.Stack); return p }
 	sighting := func(s trait.Sighting) trait.Sighting { s.Pos, s.Callers = to(s.Pos), stack(s.Callers); return s }
-	rec.Text, rec.Waits = to(rec.Text), mapped(rec.Waits, to)
-	rec.Causes = mapped(rec.Causes, func(c experiment.Cause) experiment.Cause { c.Places = mapped(c.Places, place); return c })
-	rec.Suspects = mapped(rec.Suspects, func(s trait.Shared) trait.Shared {
-		s.Sighting, s.Onward = sighting(s.Sighting), mapped(s.Onward, sighting)
+	rec.Text, rec.Waits = to(rec.Text), ordered.Map(rec.Waits, to)
+	rec.Causes = ordered.Map(rec.Causes, func(c experiment.Cause) experiment.Cause { c.Places = ordered.Map(c.Places, place); return c })
+	rec.Suspects = ordered.Map(rec.Suspects, func(s trait.Shared) trait.Shared {
+		s.Sighting, s.Onward = sighting(s.Sighting), ordered.Map(s.Onward, sighting)
 		return s
 	})
-	rec.Lives = mapped(rec.Lives, func(l life.Life) life.Life {
-		l.Events = mapped(l.Events, func(e life.Event) life.Event { e.Callers = stack(e.Callers); return e })
+	rec.Lives = ordered.Map(rec.Lives, func(l life.Life) life.Life {
+		l.Events = ordered.Map(l.Events, func(e life.Event) life.Event { e.Callers = stack(e.Callers); return e })
 		return l
 	})
 	if rec.LastWords != nil {
 		rec.LastWords = new(place(*rec.LastWords))
 	}
 	return rec
-}
-
-func mapped[T any](all []T, to func(T) T) []T {
-	return ordered.Map(all, to)
 }

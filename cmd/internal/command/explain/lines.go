@@ -87,8 +87,8 @@ func place(findings []*Finding, lines []Line) (added []Line) {
 			continue
 		}
 		l := Line{Record: f.record(), Findings: []*Finding{f}, rank: f.rank}
-		if i := slices.IndexFunc(findings, func(g *Finding) bool { return quoted[g] != nil && g.Machine == f.Machine && withinDrift(g.At, f.At) }); i >= 0 {
-			l.At = max(0, l.At+quoted[findings[i]].At-findings[i].At)
+		if f := ordered.Find(findings, func(g *Finding) bool { return quoted[g] != nil && g.Machine == f.Machine && withinDrift(g.At, f.At) }); f != nil {
+			l.At = max(0, l.At+quoted[f].At-f.At)
 		}
 		added = append(added, l)
 	}

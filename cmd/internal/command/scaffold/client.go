@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -163,10 +164,7 @@ func is(t types.Type, name string) bool { return types.TypeString(types.Unalias(
 
 // fieldsOf returns the exported fields of a struct, or of the one that t points to.
 func fieldsOf(t types.Type) []*types.Var {
-	if p, ok := t.Underlying().(*types.Pointer); ok {
-		t = p.Elem()
-	}
-	s, ok := t.Underlying().(*types.Struct)
+	s, ok := gocode.Deref(t).Underlying().(*types.Struct)
 	if !ok {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -33,7 +34,7 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 	files := append(sourceFiles(dir), more...)
 	for _, r := range replaced {
 		to := filepath.Join(root, r.New.Path)
-		if !filepath.IsAbs(r.New.Path) && within(top, to) {
+		if !filepath.IsAbs(r.New.Path) && fspath.Within(top, to) {
 			files = append(files, filepath.Join(to, "go.mod"))
 			continue
 		}
@@ -42,7 +43,7 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 	}
 	files = append(files, filepath.Join(judge.Scenarios.Dir(dir, Target), "NAME"+judge.ScenarioExt))
 	if packed.In(root) { // a clone unpacks the copy
-		files = slices.DeleteFunc(files, func(name string) bool { return within(filepath.Join(root, packed.Dir), name) })
+		files = slices.DeleteFunc(files, func(name string) bool { return fspath.Within(filepath.Join(root, packed.Dir), name) })
 		files = append(files, filepath.Join(root, packed.Archive))
 	}
 	if packed.Declared(root) {
@@ -66,7 +67,7 @@ func sourceFiles(dir string) (files []string) {
 	filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil: // the build reports it
-		case d.IsDir() && name != dir && !within(copied, name):
+		case d.IsDir() && name != dir && !fspath.Within(copied, name):
 			return fs.SkipDir
 		case slices.Contains(extensions, filepath.Ext(name)) && d.Name() != "go.work.sum":
 			files = append(files, name)
@@ -87,10 +88,4 @@ func replacedByDirs(dir string) (root string, replaced []*modfile.Replace, err e
 		return "", nil, err
 	}
 	return root, slices.DeleteFunc(f.Replace, func(r *modfile.Replace) bool { return r.New.Version != "" }), nil
-}
-
-// within reports whether name is dir or below it.
-func within(dir, name string) bool {
-	rel, err := filepath.Rel(dir, name)
-	return err == nil && filepath.IsLocal(rel)
 }

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // commands returns the main packages of the module in root, as paths below prefix. It serves
@@ -74,7 +74,7 @@ func offer(err error, program string, list []string) error {
 		return err
 	}
 	text := "the module has these main packages:"
-	if near := annot.Nearest(program, list); near != "" && len(list) > 1 {
+	if near := spell.Nearest(program, list); near != "" && len(list) > 1 {
 		text = "did you mean " + near + "? " + text
 	}
 	if len(list) > most+1 {

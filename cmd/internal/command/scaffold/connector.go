@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A connector is one way to write the function that makes a client for a machine.
@@ -58,10 +60,7 @@ func made(f *types.Func) (t types.Type, fails bool) {
 
 // declared returns the type of a package that t is or points to, or nil.
 func declared(t types.Type) *types.Named {
-	if p, ok := types.Unalias(t).(*types.Pointer); ok {
-		t = p.Elem()
-	}
-	if n, ok := types.Unalias(t).(*types.Named); ok && n.Obj().Pkg() != nil {
+	if n, ok := gocode.Indirect(t).(*types.Named); ok && n.Obj().Pkg() != nil {
 		return n
 	}
 	return nil

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -37,11 +37,10 @@ func inspectLibrary(ctx context.Context, dir, importPath, harnessModule string) 
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(loaded, func(p *packages.Package) bool { return p.PkgPath == importPath })
-	if i < 0 || len(loaded[i].Syntax) == 0 {
+	pkg := ordered.Find(loaded, func(p *packages.Package) bool { return p.PkgPath == importPath })
+	if pkg == nil || len(pkg.Syntax) == 0 {
 		return nil, fmt.Errorf("%s: no code to test (name a package with Go files other than tests)", importPath)
 	}
-	pkg := loaded[i]
 	l := &Library{Commands: commands(pkg.Module.Dir, pkg.Module.Path), pkg: pkg, module: harnessModule}
 	l.traits = traitsOf(pkg, loaded)
 	for _, p := range loaded {

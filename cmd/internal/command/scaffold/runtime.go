@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"runtime"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/packed"
@@ -33,7 +34,7 @@ func UpdateRuntime(ctx context.Context, root string, r Runtime) error {
 	ctx = goenv.From(ctx).With("GOWORK=off").Context(ctx)
 	edit := []string{"mod", "edit", "-droprequire=" + packed.API, "-dropreplace=" + module.Runtime}
 	for _, old := range replaced {
-		if !within(packed.Dir, old.New.Path) {
+		if !fspath.Within(packed.Dir, old.New.Path) {
 			continue
 		}
 		edit = append(edit, "-dropreplace="+old.Old.String(), "-droprequire="+old.Old.Path)
@@ -58,7 +59,7 @@ func requireRuntime(ctx context.Context, dir string, r Runtime, source string) e
 	edit := []string{"mod", "edit", "-require=" + module.Runtime + "@" + r.Version}
 	switch top, inRepository := revision.Top(dir); {
 	case r.Published:
-	case source != "" && inRepository && within(top, source):
+	case source != "" && inRepository && fspath.Within(top, source):
 		edit = append(edit, "-replace="+module.Runtime+"="+module.Relative(dir, source))
 	default:
 		edit = append(edit, "-replace="+module.Runtime+"=./"+packed.Dir,

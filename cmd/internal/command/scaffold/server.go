@@ -14,10 +14,10 @@ import (
 
 	xmodule "golang.org/x/mod/module"
 
-	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // A Server is the package under test: a main package, or else a library.
@@ -70,7 +70,7 @@ func missingHere(ctx context.Context, path string) error {
 	if err != nil || m.Dir == "" || !strings.HasPrefix(path, m.Path+"/") {
 		return nil // no module, several, or another one
 	}
-	if list := commands(m.Dir, m.Path); annot.Nearest(path, list) != "" && !slices.Contains(list, path) {
+	if list := commands(m.Dir, m.Path); spell.Nearest(path, list) != "" && !slices.Contains(list, path) {
 		return offer(fmt.Errorf("%s: no such package in %s", path, m.Path), path, list)
 	}
 	return nil

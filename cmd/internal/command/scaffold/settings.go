@@ -3,12 +3,12 @@ package scaffold
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
@@ -110,7 +110,7 @@ func (c *Config) AddFile(arg string) error {
 	}
 	for _, machine := range machines {
 		from := strings.ReplaceAll(from, Placeholder, machine)
-		if info, err := os.Stat(from); err == nil && info.IsDir() {
+		if fspath.IsDir(from) {
 			return fmt.Errorf("%s is a directory (name each file, or call c.CopyFS in the harness)", from)
 		}
 		text, err := textfile.Read(from, maxFile)

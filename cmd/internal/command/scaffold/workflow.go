@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/packed"
@@ -108,7 +109,7 @@ func (w *Workflow) goMods(dir, root string, replaced []*modfile.Replace) ([]stri
 	names := []string{filepath.Join(root, "go.mod")}
 	for _, r := range replaced {
 		to := filepath.Join(root, r.New.Path)
-		if !isOurs(r.Old.Path) && within(w.top, to) && module.IsRoot(to) {
+		if !isOurs(r.Old.Path) && fspath.Within(w.top, to) && module.IsRoot(to) {
 			names = append(names, filepath.Join(to, "go.mod"))
 		}
 	}

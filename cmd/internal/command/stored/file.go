@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -53,7 +54,7 @@ func Read(name string) (f File, err error) {
 	if f.Path, err = filepath.Abs(name); err != nil {
 		return f, err
 	}
-	if info, err := os.Stat(f.Path); err == nil && info.IsDir() {
+	if fspath.IsDir(f.Path) {
 		f.Path = filepath.Join(f.Path, "input")
 	}
 	_, err = os.Stat(filepath.Join(filepath.Dir(f.Path), "failure.json"))

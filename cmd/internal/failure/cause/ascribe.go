@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -37,5 +38,5 @@ func Ascribe(ctx, spare context.Context, h repro.Harness, causes []*Cause, input
 
 // specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
 func (c *Cause) specificity() int {
-	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })
+	return len(c.Moves) + len(c.Settings) + 2*ordered.Count(c.Moves, func(m Move) bool { return m.When != nil })
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -21,11 +22,10 @@ func (ofClusters) ascribe(_, _ context.Context, _ repro.Harness, l *lab.Lab, cau
 		if r == nil {
 			return Ascription{}, err
 		}
-		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fits(r) })
-		if i < 0 {
+		c := ordered.Find(causes, func(c *Cause) bool { return c.fits(r) })
+		if c == nil {
 			return Ascription{Rest: r.scenario}, nil
 		}
-		c := causes[i]
 		if len(c.Moves) == 0 {
 			return c.claim(l, causes, r, edit.Faultless(r.scenario))
 		}

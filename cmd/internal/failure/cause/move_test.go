@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -16,7 +17,7 @@ func TestJitterAndLatePacketsAreOneCause(t *testing.T) {
 		strings.Repeat(packet, 3):             3,
 	} {
 		h, _ := harness(func(_ *scenario.Scenario, deeds []deed) (key, log string) {
-			if count(deeds, func(d deed) bool { return d.is(scenario.Slow, scenario.Jitter) }) < needed {
+			if ordered.Count(deeds, func(d deed) bool { return d.is(scenario.Slow, scenario.Jitter) }) < needed {
 				return "", ""
 			}
 			return "reordered", ""

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -56,7 +57,7 @@ func (c *Cause) share(f func(trait.Shared) bool) float64 {
 	if len(c.Traits) == 0 {
 		return 1
 	}
-	return float64(count(c.Traits, f)) / float64(len(c.Traits))
+	return float64(ordered.Count(c.Traits, f)) / float64(len(c.Traits))
 }
 
 // isRare reports whether a trait is among the rare ones of c, in whichever phase.

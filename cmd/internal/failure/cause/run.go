@@ -130,8 +130,6 @@ func (r *run) mayMake(m Move, a action) bool {
 }
 
 // most reports whether more than half of some elements satisfy f.
-func most[T any](all []T, f func(T) bool) bool { return 2*count(all, f) > len(all) }
-
-func count[T any](all []T, f func(T) bool) int { return len(ordered.Filter(all, f)) }
+func most[T any](all []T, f func(T) bool) bool { return 2*ordered.Count(all, f) > len(all) }
 
 func (r *run) has(t trait.Shared) bool { return t.In(r.Run) }

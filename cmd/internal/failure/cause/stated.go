@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -13,7 +14,7 @@ import (
 // Stated returns what a scenario says that its failure needs, in the words of [Cause.String]: its line
 // "cause", or else its faults. It returns "" for a run that has not been shrunk, most of whose steps are needless.
 func Stated(s *scenario.Scenario) string {
-	if s.Cause != "" || !engine.OfScenario(s).Servers || rules.Drawn(s) || count(s.Steps, edit.Acts) > MostSteps {
+	if s.Cause != "" || !engine.OfScenario(s).Servers || rules.Drawn(s) || ordered.Count(s.Steps, edit.Acts) > MostSteps {
 		return s.Cause
 	}
 	var moves []string

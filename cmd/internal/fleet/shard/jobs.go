@@ -112,8 +112,5 @@ func findJob(states []*State, name string) (id jobID, ok bool) {
 
 // pastJob returns the state's record of a job, which is zero if it has none.
 func (s *State) pastJob(id jobID) jobRecord {
-	if i := slices.IndexFunc(s.Past, func(j jobRecord) bool { return j.jobID == id }); i >= 0 {
-		return s.Past[i]
-	}
-	return jobRecord{}
+	return ordered.Find(s.Past, func(j jobRecord) bool { return j.jobID == id })
 }

@@ -55,10 +55,6 @@ func (b batch) bytes() (n int) {
 	return n
 }
 
-func (b batch) names() []string {
-	return ordered.Map(b, corpus.Name)
-}
-
 // restore brings back the corpus and the failing inputs of earlier starts.
 func (s *Shard) restore(ctx context.Context) error {
 	if s.Corpus == nil {
@@ -101,14 +97,14 @@ func (s *Shard) add(key string, entries batch) (n int, err error) {
 		}
 	}
 	if len(added) > 0 {
-		s.Notify(Event{Type: Imported, Shard: shardOf(key), Object: key, Entries: added.names()})
+		s.Notify(Event{Type: Imported, Shard: shardOf(key), Object: key, Entries: ordered.Map(added, corpus.Name)})
 	}
 	return len(added), err
 }
 
 // keep records a pack of this shard.
 func (s *Shard) keep(r Ref, entries batch) {
-	for _, name := range entries.names() {
+	for _, name := range ordered.Map(entries, corpus.Name) {
 		s.stored[name] = true
 	}
 	i, _ := slices.BinarySearchFunc(s.own, r.Key, func(p ownPack, key string) int { return byAge(p.Key, key) })
@@ -148,7 +144,7 @@ func (s *Shard) push(ctx context.Context) (more bool, err error) {
 	s.keep(r, s.batch)
 	s.hear(r.Key)
 	s.state.Stored += len(s.batch)
-	s.Notify(Event{Type: Stored, Shard: s.Index, Object: r.Key, Entries: s.batch.names()})
+	s.Notify(Event{Type: Stored, Shard: s.Index, Object: r.Key, Entries: ordered.Map(s.batch, corpus.Name)})
 	s.batch = nil
 	return more, nil
 }

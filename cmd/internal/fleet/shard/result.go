@@ -202,8 +202,7 @@ func (r *Result) addShards(states []*State, now time.Time) {
 // status returns that of a shard, from its heads with the name of the job.
 func (r *Result) status(states []*State, now time.Time) Status {
 	status := Status{State: Missing}
-	if i := slices.IndexFunc(states, r.current); i >= 0 {
-		s := states[i]
+	if s := ordered.Find(states, r.current); s != nil {
 		status = Status{
 			State: s.phase(now), Error: s.Error, Updated: s.Updated, Starts: s.Starts,
 			Counts: s.Counts, Stored: s.Stored, Imported: s.Imported, done: s.done(), report: s.Report.Key,
@@ -261,10 +260,7 @@ func (r *Result) Account() verdict.Account {
 // Files reads the files of a failure.
 func (r *Result) Files(ctx context.Context, f *Failure) (Files, error) {
 	return r.files(ctx, f.best.Files.Key, func(s *State) string {
-		if i := slices.IndexFunc(s.Findings, func(n Finding) bool { return n.Name == f.Name }); i >= 0 {
-			return s.Findings[i].Files.Key
-		}
-		return ""
+		return ordered.Find(s.Findings, func(n Finding) bool { return n.Name == f.Name }).Files.Key
 	})
 }
 

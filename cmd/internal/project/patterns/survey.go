@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/rewrite"
@@ -116,7 +117,7 @@ func (s *surveyor) visit(dir string, in scope) error {
 // noteSaved looks into the testdata of the package in dir.
 func (s *surveyor) noteSaved(dir string, m *Module) {
 	scenarios := len(scenario.Saved(dir)) > 0
-	if _, err := os.Stat(filepath.Join(dir, "testdata", "fuzz")); scenarios || err == nil {
+	if scenarios || fspath.Exists(filepath.Join(dir, "testdata", "fuzz")) {
 		s.saved = append(s.saved, Package{Dir: dir, Named: !s.tree, module: m})
 	}
 	if scenarios && m != nil {

@@ -4,13 +4,13 @@ import (
 	"go/ast"
 	"go/types"
 	"regexp"
-	"slices"
 
 	"golang.org/x/tools/go/packages"
 	"golang.org/x/tools/go/types/typeutil"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A step is a kind of function that recovery, or the upkeep of a log, goes through.
@@ -81,11 +81,11 @@ func (f *facts) forwards(loaded []*packages.Package, fn *ast.FuncDecl, kind step
 
 // declaration returns that of a function in the loaded packages, or nil.
 func declaration(loaded []*packages.Package, fn *types.Func) *ast.FuncDecl {
-	i := slices.IndexFunc(loaded, func(p *packages.Package) bool { return p.PkgPath == fn.Pkg().Path() })
-	if i < 0 {
+	p := ordered.Find(loaded, func(p *packages.Package) bool { return p.PkgPath == fn.Pkg().Path() })
+	if p == nil {
 		return nil
 	}
-	return gocode.Declaration(loaded[i].Syntax, loaded[i].TypesInfo, fn)
+	return gocode.Declaration(p.Syntax, p.TypesInfo, fn)
 }
 
 // size counts the statements of a function.

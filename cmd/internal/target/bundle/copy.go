@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
@@ -82,7 +83,7 @@ func (c copier) checkInModule(name string) error {
 	if c.module == "" || err != nil { // a link to nothing has nothing to copy
 		return nil
 	}
-	if rel, err := filepath.Rel(c.module, real); err != nil || !filepath.IsLocal(rel) {
+	if !fspath.Within(c.module, real) {
 		return fmt.Errorf("%s: a link leads out of the module, to %s (copy into the module what the bundle needs, and remove the link)", name, real)
 	}
 	return nil

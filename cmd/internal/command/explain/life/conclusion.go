@@ -89,8 +89,8 @@ func (t *trail) repetitions(hosts []*host) string {
 
 // reader says if the machine whose answer lacks the value has never had it, or else returns "".
 func (t *trail) reader() string {
-	i := slices.IndexFunc(t.hosts, func(h *host) bool { return h.name == t.value.Reader })
-	if i < 0 || t.hosts[i].first != nil {
+	h := ordered.Find(t.hosts, func(h *host) bool { return h.name == t.value.Reader })
+	if h == nil || h.first != nil {
 		return ""
 	}
 	name := t.value.Reader
