@@ -12,6 +12,9 @@ const (
 	Held       Answer = "held"         // runs have reached it, have gone on to their checks, and have passed
 	NotReached Answer = "not reached"  // by any run
 	Undecided  Answer = "inconclusive" // runs have reached it, but too few of them have passed
+
+	// BreaksAsKnown is what a report says in place of Held, if the goal is a check that has failed as the user has accepted.
+	BreaksAsKnown Answer = "breaks as known"
 )
 
 // A Goal counts the runs that decide the answer to a goal, or to one of its suspicions.

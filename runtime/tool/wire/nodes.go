@@ -34,6 +34,7 @@ type NodesAccount struct {
 	LongestTimer time.Duration `json:",omitempty" sum:"max"` // that a node has set
 	Full         uint64        `json:",omitempty"`           // runs whose steps ended early, because they held much memory
 	Spared       uint64        `json:",omitempty"`           // runs in which Tolerated has kept a node without files from crashing
+	Abandoned    uint64        `json:",omitempty"`           // runs that the search has ended, because they had missed their suspicion
 	Mild         uint64        `json:",omitempty"`           // runs with only a few brief faults, if the harness asks for that
 	Streamed     uint64        `json:",omitempty"`           // bytes that checked streams have read
 	Watched      bool          `json:",omitempty"`           // the race detector has seen code outside the harness

@@ -122,6 +122,9 @@ func (s *Search) answer(q *funnel.Question) Answer {
 		}
 	}
 	a.Answer = a.Goal.Answer()
+	if a.Never && a.Answer == verdict.Held && runsFrom(counts, q.Last) > 0 {
+		a.Answer = verdict.BreaksAsKnown
+	}
 	return a
 }
 

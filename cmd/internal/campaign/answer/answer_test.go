@@ -79,16 +79,17 @@ func TestHeadline(t *testing.T) {
 		{answerTo(false, nil), "not reached: 0 of 0 runs reached it; none passed stage 1 of 2"},
 		{answerTo(false, nil, runs{3, begins, passes}), "not reached: 0 of 3 runs reached it; 3 passed stage 1 of 2"},
 		{answerTo(false, nil, runs{2, whole, passes}, runs{1, whole, known}, runs{4, nil, passes}), "held: 2 of 7 runs reached it and passed; 1 more met a known failure"},
-		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 did not get through all checks"},
+		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 were excused or abandoned before their last checks"},
 		{answerTo(false, nil, runs{2, whole, fails}), "inconclusive: every run that reached it ended in a known failure, or went past one: 2 of 2 runs"},
 		{answerTo(false, lost, runs{2, whole, passes}, runs{1, whole, fails}), "breaks: a run that reached it fails with lost; 2 others passed"},
 		{answerTo(false, lostAfterShrink, runs{1, whole, fails}), "breaks: a run that reached it fails with lost (which fails without it too)"},
-		{answerTo(false, lost, runs{1, whole, passes}, runs{1, begins, fails}), "held: 1 of 2 runs reached it and passed; the run with lost had passed 1 of 2 stages"},
-		{answerTo(false, lost, runs{1, whole, passes}), "held: 1 of 1 run reached it and passed; it is not known how far the run with lost got"},
+		{answerTo(false, lost, runs{1, whole, passes}, runs{1, begins, fails}), "held: 1 of 2 runs reached it and passed; a run that had passed 1 of 2 stages fails with lost"},
+		{answerTo(false, lost, runs{1, whole, passes}), "held: 1 of 1 run reached it and passed; it is not known how far the run that fails with lost got"},
 		{answerTo(false, nil, runs{1, []uint32{began, dropped, complete}, passes}), "held: 1 of 1 run reached it and passed"},
 		{answerTo(true, nil, runs{2, begins, passes}), "held: 2 of 2 runs put it to the test and passed; 2 passed stage 1 of 2"},
+		{answerTo(true, nil, runs{2, begins, passes}, runs{1, whole, known}), "breaks as known: 2 of 3 runs put it to the test and passed; 1 more met a known failure; 1 passed stage 2 of 2"},
 		{answerTo(true, nil, runs{2, []uint32{began, dropped}, passes}), "inconclusive: no run that put it to the test has passed: 2 had too many attempts to follow all; 2 passed stage 1 of 2"},
-		{answerTo(true, lost, runs{1, begins, passes}, runs{1, begins, fails}), "held: 1 of 2 runs put it to the test and passed; 1 more failed; 2 passed stage 1 of 2; the run with lost had passed 1 of 2 stages"},
+		{answerTo(true, lost, runs{1, begins, passes}, runs{1, begins, fails}), "held: 1 of 2 runs put it to the test and passed; 1 more failed; 2 passed stage 1 of 2; a run that had passed 1 of 2 stages fails with lost"},
 	} {
 		if got := strings.TrimPrefix(c.got.Headline(), "goal s: "); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)

@@ -35,7 +35,7 @@ func (a *Answer) Reason() string {
 	switch a.Answer {
 	case verdict.Breaks:
 		parts = []string{a.breaks()}
-	case verdict.Held:
+	case verdict.Held, verdict.BreaksAsKnown:
 		parts = append([]string{fmt.Sprintf("%d of %s %s and passed", a.Passed, plural.Of(a.Runs, "run"), a.reachedIt())}, a.otherEnds("more ")...)
 	case verdict.Undecided:
 		parts = []string{a.undecided()}
@@ -104,7 +104,7 @@ func (a *Answer) otherEnds(word string) (parts []string) {
 		}
 	}
 	add(a.Ends.Known, "met a known failure")
-	add(a.Ends.Excused, "did not get through all checks")
+	add(a.Ends.Excused, "were excused or abandoned before their last checks")
 	add(a.Ends.Dropped, "had too many attempts to follow all")
 	add(a.Ends.Failed, "failed")
 	return parts
@@ -126,11 +126,11 @@ func (a *Answer) furthest() string {
 func (a *Answer) otherFailure() string {
 	switch f := a.Failures[0]; {
 	case f.Unknown:
-		return "it is not known how far the run with " + f.Key + " got"
+		return fmt.Sprintf("it is not known how far the run that fails with %s got", f.Key)
 	case a.Suspicion:
-		return fmt.Sprintf("the run with %s had passed %d of %s", f.Key, f.Stages, plural.Of(len(a.Stages), "stage"))
+		return fmt.Sprintf("a run that had passed %d of %s fails with %s", f.Stages, plural.Of(len(a.Stages), "stage"), f.Key)
 	default:
-		return "the run with " + f.Key + " had not reached it"
+		return "a run that had not reached it fails with " + f.Key
 	}
 }
 

@@ -115,6 +115,7 @@ func (s *search) runs() {
 		text += when(n.Streamed > 0, "; streams have read %s", plural.Of(n.Streamed, "byte"))
 		text += when(n.Mild > 0, "; %d had only mild faults", n.Mild)
 		text += when(n.Away > 0, "; %d recovered with nodes away", n.Away)
+		text += when(n.Abandoned > 0, "; %d missed their suspicion, and were abandoned before the recovery", n.Abandoned)
 	}
 	text += when(s.Random, "; feedback has guided none of them")
 	if n := s.Undecided(); n > 0 {

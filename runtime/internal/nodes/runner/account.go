@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -28,6 +29,9 @@ func (r *Runner) countRun(v *sim.Violation) {
 	}
 	if r.world.Spec().Nodes == 1 {
 		sum.Alone++
+	}
+	if tally.NoVerdict == environment.MissedGoal {
+		sum.Abandoned++
 	}
 	if tally.Full {
 		sum.Full++

@@ -132,20 +132,17 @@ func (s *Search) planClimbs() {
 	if !s.seeksStates() {
 		return
 	}
-	others := slices.DeleteFunc(slices.Clone(s.world.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
-	hasOnlyCovers := !slices.ContainsFunc(others, func(t *states.Topic) bool { return t.Kind != states.Place })
-	switch hasSuspicion := slices.ContainsFunc(s.climbs, func(c *climb) bool { return c != nil }); {
-	case hasSuspicion:
-		s.climbingShare = goalClimbingShare
-		ijon.Run{}.Seek(goal)
-		if !slices.ContainsFunc(others, func(t *states.Topic) bool { return t.Item != nil }) {
-			s.stateGoal = "" // the suspicion may be wrong, so the other runs are those of a search without a goal
-		}
-	case hasOnlyCovers:
-		s.climbingShare = placeClimbingShare
-		ijon.Run{}.Seek(goal)
+	hasSuspicion := slices.ContainsFunc(s.climbs, func(c *climb) bool { return c != nil })
+	ijon.Run{}.Seek(goal)
+	topics := slices.DeleteFunc(slices.Clone(s.world.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
+	hasOnlyCovers := !slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Kind != states.Place })
+	hasGroup := slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Item != nil })
+	switch {
+	case hasSuspicion && !hasGroup: // the suspicion may be wrong, so the other runs are those of a search without a goal
+		s.climbs, s.climbingShare, s.stateGoal = newClimbs(goal), goalClimbingShare, ""
+	case hasSuspicion || hasOnlyCovers: // Seek has made a suspicion of each cover
+		s.climbs, s.climbingShare = newClimbs(goal), leastGoalShare
 	}
-	s.climbs = newClimbs(goal) // with those that Seek has added
 }
 
 func (s *Search) setup() *course.Setup { return &s.world.Spec().Setup }

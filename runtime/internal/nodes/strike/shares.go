@@ -139,9 +139,8 @@ const (
 const (
 	// The shares of the tasks that go to climbs. The other runs ignore the stages.
 	goalClimbingShare  = 0.85
-	placeClimbingShare = 0.5 // if the goal has only covers, which the other runs seek too
 	usualClimbingShare = 0.66
-	leastGoalShare     = 0.5 // however often the goal has held
+	leastGoalShare     = 0.5 // however often the goal has held, and if the other runs seek it too
 
 	oftenReached  = 1000 // runs, after which a suspicion gets half as many turns
 	enoughReached = 100  // runs, after which the runs of other climbs are abandoned although they have reached it
