@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 const binForms = "write enum, bool, log2 [N], each 0..9, a list as 0, 1, 2..7, 8.., or conditions as low: x < 3 | high: x > 9"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // expr parses a segment that has at least one token, or an empty one between

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 const manual = "../docs/reference/annotations.md"

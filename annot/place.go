@@ -8,7 +8,7 @@ import (
 	"sort"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Place says where an inline directive is among the statements around it.

@@ -1,8 +1,8 @@
 package annot
 
 import (
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Verb is the kind of an annotation.

@@ -43,7 +43,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/figure"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 func main() {

@@ -15,9 +15,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/figure"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A measurement is one figure, or a part of it.

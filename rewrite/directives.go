@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Directive is one that somebody wrote, and what became of it.

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/determine"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file tells apart the dependencies of a harness of nodes: the library under test, those that only have to be

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // collect notes the groups of a file and their members, which are resolved

@@ -9,8 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // The sidecar that ijongo init writes has hints: lines that only guide a search. The user has not written them, so

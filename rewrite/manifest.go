@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Manifest says what was inserted where. It has no path that depends on

@@ -165,3 +165,6 @@ func describe(id ID) Annotation {
 	defer declared.Unlock()
 	return declared.all[int(id)-len(injected.Annotations)]
 }
+
+// Asserts reports whether the verb states a condition that fails a run unless it holds.
+func (v Verb) Asserts() bool { return v == VerbAlways || v == VerbAgree || v == VerbEventually }

@@ -122,7 +122,7 @@ func (i *Item) Title() string {
 	return i.Group + "." + i.Name
 }
 
-// hasNever reports whether one of the bins must never be hit.
-func hasNever(bins []Bin) bool {
+// HasNever reports whether one of the bins must never be hit.
+func HasNever(bins []Bin) bool {
 	return slices.ContainsFunc(bins, func(b Bin) bool { return b.Kind == Never })
 }

@@ -36,7 +36,7 @@ func (a *Annotation) NearName() string {
 }
 
 func (v Verb) hasNearMisses() bool {
-	return v == VerbAlways || v == VerbAgree || v == VerbSometimes || v == VerbEventually
+	return v.Asserts() || v == VerbSometimes
 }
 
 // AlwaysNear is [Always] for a condition that is at some distance from being false.

@@ -47,7 +47,7 @@ func (b *builder) point(s *PointSpec) error {
 		return err
 	}
 	p[beforeBins+NotSampled] = noBin
-	if hasNever(s.Bins) {
+	if HasNever(s.Bins) {
 		p.forbidPanic()
 	}
 	b.group.points = append(b.group.points, p)

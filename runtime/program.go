@@ -85,7 +85,7 @@ func (r *registry) addGroup(spec *GroupSpec) (*Group, error) {
 	for _, item := range b.items {
 		if item.instanced() {
 			b.group.instanced = append(b.group.instanced, len(r.items))
-			b.group.forbids = b.group.forbids || hasNever(item.Bins)
+			b.group.forbids = b.group.forbids || HasNever(item.Bins)
 		}
 		r.add(item)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/mutant"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // rulesFile has the faults that are injected into etcd/raft.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Column is the campaigns of one arm.

@@ -3,7 +3,7 @@ package figure
 import (
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An untilFunc returns what a campaign has spent until a bug, stage or bin.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // flaws are what makes a comparison unfair, with the warning for each.

@@ -10,8 +10,8 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // format is the version of a record.

@@ -15,7 +15,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/isolate"
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Runner runs jobs, and keeps their records. A program that uses one calls [Serve] when it starts.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 

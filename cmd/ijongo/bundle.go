@@ -13,9 +13,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) error {

@@ -15,11 +15,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/command/container"
 	"github.com/ijongo/ijongo/internal/base/fspath"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // hostOS and hostArch are variables for tests.

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // suggestions is how many annotations steer a new harness.

@@ -16,11 +16,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // found says at once that a test has failed. Text says at the end what is known

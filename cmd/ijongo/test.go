@@ -18,12 +18,12 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite"
 	fuzzargs "github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 

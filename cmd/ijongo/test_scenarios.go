@@ -18,11 +18,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // regressions are the stored failures and saved goals that ijongo test replays.

@@ -1,10 +1,10 @@
 package cover
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/counts"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -17,7 +17,7 @@ type Cross = wire.Cross
 func (p *Profile) AddCrosses(crosses []Cross) {
 	counts.Add(&p.Crosses, &crosses)
 	for _, c := range p.Crosses {
-		slices.SortFunc(c.Rows, func(a, b wire.CrossRow) int { return cmp.Compare(a.Name, b.Name) })
+		slices.SortFunc(c.Rows, ordered.By(func(a wire.CrossRow) string { return a.Name }))
 		for _, row := range c.Rows {
 			for k, b := range row.Bins {
 				row.Bins[k].GivenUp = b.GivenUp && b.Hits == 0
@@ -54,11 +54,8 @@ func TotalOf(c Cross) CrossTotal {
 }
 
 // CrossTotals counts the bins of each automatic cross.
-func (p *Profile) CrossTotals() (totals []CrossTotal) {
-	for _, c := range p.Crosses {
-		totals = append(totals, TotalOf(c))
-	}
-	return totals
+func (p *Profile) CrossTotals() []CrossTotal {
+	return ordered.Map(p.Crosses, TotalOf)
 }
 
 // SumTotals adds up the totals of several crosses.

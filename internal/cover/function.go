@@ -1,6 +1,6 @@
 package cover
 
-import "github.com/ijongo/ijongo/internal/base/ordered"
+import "github.com/ijongo/ijongo/runtime/tool/ordered"
 
 // A Function is the edges of one function, or of all literals in it.
 type Function struct {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Hole is a wanted bin that is not covered, or several of a cross that have
@@ -38,7 +38,7 @@ func (i *Item) Holes() []Hole {
 		for m := range masks {
 			masks[m] = uint(m)
 		}
-		slices.SortStableFunc(masks, func(a, b uint) int { return bits.OnesCount(a) - bits.OnesCount(b) })
+		slices.SortStableFunc(masks, ordered.By(bits.OnesCount))
 		for _, m := range masks {
 			holes = append(holes, i.wide(m, left)...)
 		}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -122,8 +122,7 @@ func (i *Item) Hole(b *Bin) bool {
 }
 
 func (i *Item) broken() bool {
-	verb := ijon.Verb(i.Kind)
-	return (verb == ijon.VerbAlways || verb == ijon.VerbAgree || verb == ijon.VerbEventually) && i.Violated() != nil
+	return ijon.Verb(i.Kind).Asserts() && i.Violated() != nil
 }
 
 // Violated returns the first never bin of the item that was hit, or nil.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"container/heap"
 	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Pick is one set of a ranking.
@@ -58,13 +60,8 @@ func greedy(sets [][]int, size int) (picks []Pick) {
 }
 
 // fresh returns how many elements of set are not in have.
-func fresh(set []int, have []bool) (n int) {
-	for _, e := range set {
-		if !have[e] {
-			n++
-		}
-	}
-	return n
+func fresh(set []int, have []bool) int {
+	return ordered.Count(set, func(e int) bool { return !have[e] })
 }
 
 // thin drops the picks that others make redundant, beginning with the smallest. It returns the
@@ -76,7 +73,7 @@ func thin(sets [][]int, picks []Pick, size int) [][]int {
 			times[e]++
 		}
 	}
-	slices.SortStableFunc(picks, func(a, b Pick) int { return len(sets[a.Set]) - len(sets[b.Set]) })
+	slices.SortStableFunc(picks, ordered.By(func(a Pick) int { return len(sets[a.Set]) }))
 	kept := make([][]int, len(sets))
 	for _, p := range picks {
 		if slices.ContainsFunc(sets[p.Set], func(e int) bool { return times[e] == 1 }) {

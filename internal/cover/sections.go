@@ -3,7 +3,7 @@ package cover
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Group is the items of one covergroup, or with an empty Name the

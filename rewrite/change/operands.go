@@ -6,7 +6,7 @@ import (
 	"go/types"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // operands lists expressions that tell apart the cases which old and new parts

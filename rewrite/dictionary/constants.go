@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Constants collects the constants of a server that make good arguments for its clients: strings that may

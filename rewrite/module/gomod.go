@@ -13,8 +13,8 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/ijongo/ijongo/internal/base/fspath"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Require lets the modules of the copy require the runtime and the package that tells

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/fspath"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // The copy requires two modules beside those of the original: Runtime is the same in

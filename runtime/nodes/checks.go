@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -34,10 +35,7 @@ func (c *Cluster[N, M]) Answers(ops ...string) {
 	if len(ops) == 0 {
 		c.refuse("c.Answers has no operation (name those that call env.Answer)")
 	}
-	var together []int
-	for _, name := range ops {
-		together = append(together, c.repeat(name))
-	}
+	together := ordered.Map(ops, c.repeat)
 	c.spec.Answered = append(c.spec.Answered, together...)
 	c.answerOps = append(c.answerOps, together)
 }
@@ -45,9 +43,7 @@ func (c *Cluster[N, M]) Answers(ops ...string) {
 // repeat lets the recovery call an operation, and returns its index.
 func (c *Cluster[N, M]) repeat(name string) int {
 	op := c.opNamed(name)
-	if !slices.Contains(c.spec.Repeated, op) {
-		c.spec.Repeated = append(c.spec.Repeated, op)
-	}
+	c.spec.Repeated = ordered.Add(c.spec.Repeated, op)
 	return op
 }
 

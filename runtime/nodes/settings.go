@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Choose declares a setting, and returns its value in this run. The search varies it, a scenario records it, and
@@ -18,10 +19,7 @@ func (c *Cluster[N, M]) Choose(name string, values ...string) string {
 
 // ChooseInt is [Cluster.Choose] for numbers.
 func (c *Cluster[N, M]) ChooseInt(name string, values ...int) int {
-	texts := make([]string, len(values))
-	for i, n := range values {
-		texts[i] = strconv.Itoa(n)
-	}
+	texts := ordered.Map(values, strconv.Itoa)
 	n, _ := strconv.Atoi(c.Choose(name, texts...)) // without values the harness is refused
 	return n
 }

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Package is a package with fuzz functions.

@@ -3,8 +3,8 @@ package build
 import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // refuseStrayChecks returns an error for a check in a sidecar beside a package that the harness imports.

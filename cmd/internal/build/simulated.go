@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // context returns the context for go commands about the package. They build a simulated one

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -54,9 +55,7 @@ func (all *asides) show(p *progress.Progress) {
 			p.Unexamined += a.Runs
 		}
 	}
-	slices.SortStableFunc(p.Aside, func(a, b progress.Aside) int {
-		return slices.Index(progress.AsideClasses, a.Class) - slices.Index(progress.AsideClasses, b.Class)
-	})
+	slices.SortStableFunc(p.Aside, ordered.By(func(a progress.Aside) int { return slices.Index(progress.AsideClasses, a.Class) }))
 }
 
 // keep writes the example of runs that are set aside to kept/, with the files of an unconfirmed failure. It returns

@@ -2,12 +2,12 @@ package campaign
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // triggerTestTime limits the tests of all triggers, if the search has a [Config.Time].
@@ -51,7 +51,7 @@ func (s *search) needOf(ctx context.Context, f *folder.Failure) (n advice.Need, 
 		for _, state := range steps.States() {
 			n.States = append(n.States, state.Name)
 		}
-		n.States = slices.Compact(slices.Sorted(slices.Values(n.States)))
+		n.States = ordered.Distinct(n.States)
 	}
 	if s.Unminimized || f.Unfinished || !f.Shrinks() {
 		n.Untested = "it is not shrunk"

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -42,7 +43,7 @@ func random(d *wire.Description, seed uint64) (inputs [][]byte) {
 	}
 	m := mutate.New(mutate.NewRNG(seed, 0, 0), d.Declared(), wire.MaxInput, mutate.Vocabulary{})
 	lengths := m.Lengths()
-	for _, n := range lengths[:min(randomLengths, len(lengths))] {
+	for _, n := range ordered.Head(lengths, randomLengths) {
 		for range randomEach {
 			inputs = append(inputs, m.Fresh(make([]byte, 0, wire.MaxInput), n))
 		}

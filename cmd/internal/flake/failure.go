@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An Outcome is how a run ended.

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/lease"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Tests lists the tests, examples and fuzz tests that run names and skip does

@@ -8,7 +8,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A move is an experiment on the strides of a run, as _std/runtime/sim_move.go defines them.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Spot is a statement of the tested module, as run by goroutines with the same start

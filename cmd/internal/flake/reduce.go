@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A reduction looks for the fewest and shortest disturbances with which a run still fails

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strconv"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Test is one test of a package, and what is known of it.

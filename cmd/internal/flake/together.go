@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Meeting says whether a search also runs the tests of a package in one process, where

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Trial is a test, and how it fares in a search.

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
@@ -34,7 +35,7 @@ func self() string {
 	if err != nil || !ok || !strings.Contains(filepath.ToSlash(path), "/go-build") {
 		return "ijongo"
 	}
-	if _, err := os.Stat("cmd/ijongo"); err == nil {
+	if fspath.Exists("cmd/ijongo") {
 		return "go run ./cmd/ijongo"
 	}
 	return "go run " + info.Path

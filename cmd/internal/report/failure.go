@@ -20,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -252,7 +253,7 @@ func remark(d *doc.Document, label, text string) { d.Field(label, "%s", doc.Name
 
 func addWaits(d *doc.Document, f *folder.Failure) {
 	waits, _ := symptomOf(f).Waits(f.Records)
-	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	d.Fields("waits", ordered.Head(waits, reportedWaits)...)
 }
 
 func addFlakyRate(d *doc.Document, f *folder.Failure) {

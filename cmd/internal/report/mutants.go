@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/mutants"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
@@ -172,7 +172,7 @@ func scoreText(s mutants.Score) doc.Phrase {
 
 // howToSee says how to get at a failure that needs no mutant.
 func (p Mutants) howToSee(f mutants.Failure) string {
-	if _, err := os.Stat(f.File); err == nil {
+	if fspath.Exists(f.File) {
 		return "replay: " + Command("replay", PathArg(f.File))
 	}
 	args := []string{"fuzz", "-run", p.Target.Name}

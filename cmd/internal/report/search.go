@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -80,7 +81,7 @@ func (o *Search) Failed(f *folder.Failure) (preview string) {
 	return doc.Text(func(d *doc.Document) {
 		d.Sources = o.Sources
 		lines := symptom.Lines(symptomOf(f).Detail(), reportedCalls)
-		d.Quote(headline(f) + "\n" + symptom.Text(lines[:min(len(lines), firstLines)]))
+		d.Quote(headline(f) + "\n" + symptom.Text(ordered.Head(lines, firstLines)))
 		d.Quote("you can replay its scenario while it is being shrunk: " + near(f.ScenarioPath()))
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -139,7 +140,7 @@ func orNone(items ...string) string { return cmp.Or(strings.Join(items, ", "), "
 
 // Failures lists failures by what they violate.
 func Failures(failures []*folder.Failure) string {
-	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *folder.Failure) bool { return f.SymptomOf != "" })
+	distinct := ordered.Filter(failures, func(f *folder.Failure) bool { return f.SymptomOf == "" })
 	n := len(Current(distinct))
 	byKey := func(a, b *folder.Failure) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))
@@ -182,7 +183,7 @@ func verdictText(v verdict.Verdict, s *folder.Status) string {
 
 // Current returns the failures that are not fixed.
 func Current(failures []*folder.Failure) []*folder.Failure {
-	return slices.DeleteFunc(slices.Clone(failures), func(f *folder.Failure) bool { return f.Record().Result == rules.Fixed })
+	return ordered.Filter(failures, func(f *folder.Failure) bool { return f.Record().Result != rules.Fixed })
 }
 
 // WithEngine names the engine, unless it is our own.

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -34,7 +35,7 @@ func accountRows(d *doc.Document, a *wire.Account) {
 		d.WrappedRow("by kind", partShares(a.Kinds))
 	}
 	label := "dearest runs"
-	for _, run := range a.Dearest[:min(shownRuns, len(a.Dearest))] {
+	for _, run := range ordered.Head(a.Dearest, shownRuns) {
 		d.Row("  %s\t%s of all, %v (%s): %s", label, percentOf(run.Total(), a.CPU), roughly(run.Total()), kindOf(run), run.Ended)
 		label = ""
 	}
@@ -107,7 +108,7 @@ func methodShares(methods []wire.Operation, calls uint64) string {
 
 // lasting returns the kinds of fault of which some have lasted while operations could succeed.
 func lasting(faults []wire.FaultCount) []wire.FaultCount {
-	return slices.DeleteFunc(slices.Clone(faults), func(f wire.FaultCount) bool { return f.Count == 0 })
+	return ordered.Filter(faults, func(f wire.FaultCount) bool { return f.Count != 0 })
 }
 
 // quietFaults says during how many faults nothing has succeeded, in all and for the most frequent kinds.

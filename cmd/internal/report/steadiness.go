@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Watch warns once if the code is not deterministic.
@@ -46,7 +46,7 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 
 // ran returns the causes whose code has run. A crossing replaces another cause at its position, as it says more.
 func (o *Search) ran(p progress.Progress) []rewrite.Cause {
-	all := slices.DeleteFunc(slices.Clone(o.Causes), func(c rewrite.Cause) bool { return !slices.Contains(p.Hazards, c.Pos) })
+	all := ordered.Filter(o.Causes, func(c rewrite.Cause) bool { return slices.Contains(p.Hazards, c.Pos) })
 	return slices.DeleteFunc(slices.Clone(all), func(c rewrite.Cause) bool {
 		return !c.Crossing && slices.ContainsFunc(all, func(other rewrite.Cause) bool { return other.Crossing && other.Pos == c.Pos })
 	})
@@ -103,6 +103,6 @@ func likely(causes []rewrite.Cause, unstable []string) []rewrite.Cause {
 		return least
 	}
 	list := slices.Clone(causes)
-	slices.SortStableFunc(list, func(a, b rewrite.Cause) int { return cmp.Compare(far(a), far(b)) })
-	return list[:min(few, len(list))]
+	slices.SortStableFunc(list, ordered.By(far))
+	return ordered.Head(list, few)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -45,7 +46,7 @@ func ReadStore(ctx context.Context, job *fleet.Job) (*Store, error) {
 		s.Bins, s.Edges = Coverage{bins.Covered, bins.Wanted}, Coverage{edges.Covered, edges.Wanted}
 		s.Crosses = p.CrossTotals()
 	}
-	for _, f := range s.Failures[:min(len(s.Failures), mostListed)] {
+	for _, f := range ordered.Head(s.Failures, mostListed) {
 		if s.texts[f], err = s.Text(ctx, f); err != nil {
 			return nil, err
 		}
@@ -79,7 +80,7 @@ func (s *Store) Report(d *doc.Document) {
 }
 
 func (s *Store) postedFailures(d *doc.Document) {
-	detailed := s.Failures[:min(len(s.Failures), mostTexts)]
+	detailed := ordered.Head(s.Failures, mostTexts)
 	for _, f := range detailed {
 		d.Heading(3, "%s", doc.Name(f.Key))
 		d.Quote(s.text(f))

@@ -17,11 +17,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/simulator"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Contents says what goes into a bundle.

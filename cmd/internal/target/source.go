@@ -11,11 +11,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Source is where packages and binaries come from.

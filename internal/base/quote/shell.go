@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Shell returns a command line that a POSIX shell splits into exactly these

@@ -6,8 +6,8 @@ import (
 	"io"
 	"path"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // doctype is the beginning of Cobertura's own reports.

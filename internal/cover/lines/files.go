@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A file has the edges of one source file.
@@ -134,11 +134,6 @@ func tallyOf(lines []*line) (t tally) {
 	return t
 }
 
-func (l *line) branchesHit() (n int) {
-	for _, hits := range l.branches {
-		if hits > 0 {
-			n++
-		}
-	}
-	return n
+func (l *line) branchesHit() int {
+	return ordered.Count(l.branches, func(hits uint64) bool { return hits > 0 })
 }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Crosses prints a line for each automatic cross, and below it the first holes, or all if most is 0.

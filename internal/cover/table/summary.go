@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Summary prints how much is covered: in each package, each group and each item. The annotations
@@ -101,7 +102,7 @@ func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 	}
 	if i.Vacuous() {
 		list = append(list, neverDone(i))
-	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() && !hasNever(i) {
+	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() && !ijon.HasNever(i.Bins) {
 		list = append(list, obstacle)
 	}
 	for k := range i.Bins {
@@ -116,10 +117,6 @@ func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 		list = append(list, "rare")
 	}
 	return list
-}
-
-func hasNever(i *cover.Item) bool {
-	return slices.ContainsFunc(i.Bins, func(b cover.Bin) bool { return b.Kind == ijon.Never })
 }
 
 // neverDone says that the item was never evaluated, and why if its bins show that.
@@ -164,7 +161,7 @@ func Missed(w io.Writer, p *cover.Profile, n int) error {
 	missed := func(f cover.Function) int { return f.Edges - f.Covered }
 	slices.SortStableFunc(list, func(a, b cover.Function) int { return cmp.Compare(missed(b), missed(a)) })
 	g := grid{}
-	for _, f := range list[:min(n, len(list))] {
+	for _, f := range ordered.Head(list, n) {
 		if missed(f) > 0 {
 			addFunction(&g, f, fmt.Sprintf("%d of %d", missed(f), f.Edges))
 		}

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A cache is the directory with the stored plans and their files. [wholefile.Cache] trims it.

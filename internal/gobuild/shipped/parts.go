@@ -12,10 +12,10 @@ import (
 	"golang.org/x/mod/module"
 	"golang.org/x/tools/go/packages"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A part is a module in a build.

@@ -13,10 +13,10 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 const seededPath = module.Runtime + "/tool/seeded"

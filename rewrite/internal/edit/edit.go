@@ -16,7 +16,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Buffer is a file with edits by byte offset. Insertions at one offset keep

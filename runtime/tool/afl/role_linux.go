@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // envRole names the variable with the role of a process that a supervisor has started.
@@ -168,7 +170,7 @@ func (c *Child) open(p Program, r role) error {
 func (c *Child) share(p Program, mem segment, slots bool) error {
 	page := os.Getpagesize()
 	l := layoutOf(p, &c.Settings, page)
-	c.mem = mem[:min(len(mem), l.size(slots))]
+	c.mem = ordered.Head(mem, l.size(slots))
 	if end := l.area + l.room; l.room > 0 && len(c.mem) >= end {
 		c.Area = c.mem[l.area:end]
 	}

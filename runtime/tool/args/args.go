@@ -9,6 +9,8 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Signature lists the parameter types of a fuzz function after the
@@ -184,11 +186,5 @@ func (s Signature) Flat(values []reflect.Value) ([]byte, error) {
 
 // parts is the number of strings and slices.
 func (s Signature) parts() int {
-	n := 0
-	for _, name := range s {
-		if width(name) == 0 {
-			n++
-		}
-	}
-	return n
+	return ordered.Count(s, func(name string) bool { return width(name) == 0 })
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -140,9 +141,7 @@ func (t *tally) countDepth(traits []int, origin int) {
 	}
 	if t.depth == t.deepest && t.depth > 0 {
 		t.shared = countEach(t.shared, traits)
-		if !slices.Contains(t.origins, origin) {
-			t.origins = append(t.origins, origin)
-		}
+		t.origins = ordered.Add(t.origins, origin)
 	}
 }
 

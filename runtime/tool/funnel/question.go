@@ -108,7 +108,7 @@ func ofSuspicion(items []ijon.Item, index int) Question {
 
 // IsCheck reports whether the question is a suspicion that must never be complete.
 func (q *Question) IsCheck() bool {
-	return q.Suspicion != nil && slices.ContainsFunc(q.Suspicion.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
+	return q.Suspicion != nil && ijon.HasNever(q.Suspicion.Bins)
 }
 
 // itemsOf returns the indexes of some items of a goal that have a bin to cover, and are no suspicions.
@@ -122,10 +122,7 @@ func itemsOf(goal string, items []ijon.Item, selects func(*ijon.Item) bool) (ind
 	return indexes
 }
 
-func isCheck(i *ijon.Item) bool {
-	verb := ijon.Verb(i.Kind)
-	return verb == ijon.VerbAlways || verb == ijon.VerbAgree || verb == ijon.VerbEventually
-}
+func isCheck(i *ijon.Item) bool { return ijon.Verb(i.Kind).Asserts() }
 
 // visitsOf returns the annotations of a goal that leave values or records in a run, and have no bins.
 func visitsOf(goal string, annotations []ijon.Annotation) (ids []ijon.ID) {

@@ -6,6 +6,8 @@ import (
 	"encoding/binary"
 	"slices"
 	"strconv"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A byteMutator makes inputs without a layout.
@@ -68,7 +70,7 @@ func (s *byteMutator) room(input []byte) int { return s.max - len(input) }
 
 // Mutate makes one to sixteen changes.
 func (s *byteMutator) Mutate(input []byte, parent, other *Parent) []byte {
-	return s.stack(input[:min(len(input), s.max)], parent, other, s.ready)
+	return s.stack(ordered.Head(input, s.max), parent, other, s.ready)
 }
 
 // ready makes sure that there is a byte.
@@ -300,7 +302,7 @@ func (s *byteMutator) cross(input []byte) []byte {
 	}
 	input = input[:s.rng.Intn(len(input)+1)]
 	rest := other[s.rng.Intn(len(other)):]
-	return append(input, rest[:min(len(rest), s.room(input))]...)
+	return append(input, ordered.Head(rest, s.room(input))...)
 }
 
 // token puts a word of the dictionary over, or between, the bytes of input.

@@ -2,7 +2,11 @@
 
 package mutate
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 // A Recipe is the distribution of a random schedule: its header, which holds the
 // harness's configuration, and the frequency of each kind of event. Schedules from the
@@ -17,7 +21,7 @@ const varied = 6
 
 // Recipe is that of an input, which is the one that was made last, or was read.
 func (s *scheduler) Recipe(input []byte, read bool) Recipe {
-	r := Recipe{header: slices.Clone(input[:min(len(input), s.header)])}
+	r := Recipe{header: slices.Clone(ordered.Head(input, s.header))}
 	if !read {
 		r.mixture = slices.Clone(s.swarm.mixture)
 	}

@@ -2,7 +2,10 @@
 
 package mutate
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 const (
 	firstLength = 100   // events of the shortest random schedule
@@ -80,7 +83,7 @@ func (s *scheduler) whole(input []byte) []byte {
 func (s *scheduler) Units(input []byte) int { return max(len(input)-s.header, 0) / s.record }
 
 func (s *scheduler) Prefix(input []byte, n int) []byte {
-	return input[:min(len(input), s.header+n*s.record)]
+	return ordered.Head(input, s.header+n*s.record)
 }
 
 // room is how many records may be added.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // swarmFactors multiply the weights of the kinds, drawn again for every run:
@@ -21,7 +22,7 @@ type swarm struct {
 }
 
 func newSwarm(kinds []ijon.Kind) *swarm {
-	kinds = kinds[:min(len(kinds), 256)] // the kind is one byte
+	kinds = ordered.Head(kinds, 256) // the kind is one byte
 	return &swarm{kinds: kinds, mixture: make([]byte, len(kinds)), upTo: make([]int, len(kinds))}
 }
 

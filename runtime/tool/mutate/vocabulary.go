@@ -2,7 +2,10 @@
 
 package mutate
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 // A Vocabulary is what the code under test compares its input with.
 type Vocabulary struct {
@@ -25,13 +28,8 @@ func ProgramVocabulary() (v Vocabulary) {
 }
 
 // upTo is the words of at most n bytes.
-func (v Vocabulary) upTo(n int) (list [][]byte) {
-	for _, w := range v.Words {
-		if len(w) > 0 && len(w) <= n {
-			list = append(list, w)
-		}
-	}
-	return list
+func (v Vocabulary) upTo(n int) [][]byte {
+	return ordered.Filter(v.Words, func(w []byte) bool { return len(w) > 0 && len(w) <= n })
 }
 
 // use adds to changes those with operands, and with words that fit into what is

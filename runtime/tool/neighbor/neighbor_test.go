@@ -11,12 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-func TestInTurns(t *testing.T) {
-	if got, want := InTurns([]int{1, 4}, nil, []int{2, 5, 6}, []int{3}), []int{1, 2, 3, 4, 5, 6}; !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
-}
-
 func TestPlayStopsAfterAHang(t *testing.T) {
 	play := func(iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
 		return func(yield func(wire.Outcome, error) bool) {

@@ -2,7 +2,11 @@
 
 package scenario
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 // A Choice gives a value to a setting of the harness, or to an argument of an operation.
 type Choice struct {
@@ -24,22 +28,13 @@ func (all Choices) Lookup(name string) (value string, ok bool) {
 }
 
 // Without returns a copy that lacks a name.
-func (all Choices) Without(name string) (rest Choices) {
-	for _, c := range all {
-		if c.Name != name {
-			rest = append(rest, c)
-		}
-	}
-	return rest
+func (all Choices) Without(name string) Choices {
+	return ordered.Filter(all, func(c Choice) bool { return c.Name != name })
 }
 
 // String returns the choices as the arguments of a step are written.
 func (all Choices) String() string {
-	words := make([]string, len(all))
-	for i, c := range all {
-		words[i] = c.format("=")
-	}
-	return strings.Join(words, " ")
+	return strings.Join(ordered.Map(all, func(c Choice) string { return c.format("=") }), " ")
 }
 
 func (c Choice) format(equals string) string { return quote(c.Name) + equals + quote(c.Value) }

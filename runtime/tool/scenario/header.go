@@ -11,6 +11,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A setting is a line of a scenario that is not a step.
@@ -174,11 +175,7 @@ func (n *names) read(l *line, example string) {
 }
 
 func (n *names) String() string {
-	quoted := make([]string, len(*n))
-	for i, name := range *n {
-		quoted[i] = quote(name)
-	}
-	return strings.Join(quoted, " ")
+	return strings.Join(ordered.Map(*n, quote), " ")
 }
 
 // changes are the words of the line "views".

@@ -2,7 +2,10 @@
 
 package scenario
 
-import "github.com/ijongo/ijongo/runtime/internal/common/fault"
+import (
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 // A Verb is a kind of action.
 type Verb int
@@ -53,11 +56,8 @@ func clusterVerbs() (all []Verb) {
 }
 
 // wordsOf returns some verbs as they are written.
-func wordsOf(verbs []Verb) (words []string) {
-	for _, v := range verbs {
-		words = append(words, v.String())
-	}
-	return words
+func wordsOf(verbs []Verb) []string {
+	return ordered.Map(verbs, Verb.String)
 }
 
 // lookUpVerb returns the verb of either version that a word stands for, and reports whether there is one.

@@ -2,7 +2,11 @@
 
 package verdict
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
 
 // An Answer says what has become of a goal. Its values are printed as JSON.
 type Answer string
@@ -44,7 +48,7 @@ type Goals []Goal
 
 // Open returns the goals that keep a search without a failure from passing.
 func (all Goals) Open() Goals {
-	return slices.DeleteFunc(slices.Clone(all), func(g Goal) bool { return g.Answer() == Held || g.Answer() == Breaks })
+	return ordered.Filter(all, func(g Goal) bool { return g.Answer() != Held && g.Answer() != Breaks })
 }
 
 // Plus returns the sum of two counts. So a goal has held if it has in any shard.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An Account says what a search has tested, and where its CPU time has gone.
@@ -172,5 +173,5 @@ func (a *Account) AddRun(run DearRun) {
 	}
 	a.Dearest = append(others, run)
 	slices.SortStableFunc(a.Dearest, func(r, s DearRun) int { return cmp.Compare(s.Total(), r.Total()) })
-	a.Dearest = a.Dearest[:min(len(a.Dearest), MaxDearest)]
+	a.Dearest = ordered.Head(a.Dearest, MaxDearest)
 }

@@ -3,10 +3,11 @@
 package wire
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An ErrorCount counts the errors that have one cause; see [CauseOf].
@@ -108,5 +109,5 @@ func (a *Account) AddTimer(t Timer) {
 		}
 	}
 	a.Timers = append(a.Timers, t)
-	slices.SortStableFunc(a.Timers, func(t, u Timer) int { return cmp.Compare(t.Lasts, u.Lasts) })
+	slices.SortStableFunc(a.Timers, ordered.By(func(t Timer) time.Duration { return t.Lasts }))
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Views say which answers of a calls.Client some runs have compared.
@@ -37,7 +38,7 @@ func (v *Views) sort() {
 	}
 	slices.Sort(v.Methods)
 	slices.Sort(v.Fields)
-	slices.SortFunc(v.Changes, func(a, b Change) int { return slices.Index(view.Words, a.Name) - slices.Index(view.Words, b.Name) })
+	slices.SortFunc(v.Changes, ordered.By(func(a Change) int { return slices.Index(view.Words, a.Name) }))
 }
 
 // MasksFile returns the path of the masks of a fuzz test, relative to its package.

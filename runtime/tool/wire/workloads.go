@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Workloads is what the workloads of a simulated cluster have done, in one run or in many.
@@ -29,7 +30,7 @@ type Note struct {
 // mostNotes bounds those of a sum.
 const mostNotes = 32
 
-func fewNotes(all []Note) []Note { return all[:min(len(all), mostNotes)] }
+func fewNotes(all []Note) []Note { return ordered.Head(all, mostNotes) }
 
 // An OpKind counts the operations of one kind by their results.
 type OpKind struct {

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -273,7 +274,7 @@ func seedOf(input []byte) uint64 {
 	size := len(input)
 	if l := ijon.Declared(); l.Record > 0 {
 		size = l.Header
-		input = input[:min(len(input), size)]
+		input = ordered.Head(input, size)
 	}
 	h := ijon.HashUint(ijon.Hash, uint64(size))
 	for ; size >= 0; size -= 8 {

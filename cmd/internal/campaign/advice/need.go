@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Need says which annotations a failure has needed.

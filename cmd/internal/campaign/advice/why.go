@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -47,7 +47,7 @@ func (y *Yield) Reached() bool {
 
 // isCheck reports whether the annotation could have failed a run.
 func (y *Yield) isCheck() bool {
-	return y.Verb == string(ijon.VerbUnreachable) || y.Reached() && slices.Contains(tested.Assertions, ijon.Verb(y.Verb))
+	return y.Verb == string(ijon.VerbUnreachable) || y.Reached() && ijon.Verb(y.Verb).Asserts()
 }
 
 // Advice says what to do about an annotation.
@@ -67,7 +67,7 @@ const (
 // Credit returns a report that gives a credit to each annotation for which an ancestor of an input was kept.
 func Credit(d *wire.Description, causes []ijon.ID, credit wire.Yield) *wire.Why {
 	w := new(wire.Why)
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(causes))) {
+	for _, id := range ordered.Distinct(causes) {
 		y := credit
 		switch k := int(id - ijon.FirstItem); {
 		case id == ijon.EdgesID:
@@ -183,7 +183,7 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 		return unused, "it injects faults, and gives no feedback"
 	case y.isCheck():
 		return Keep, "it is a check"
-	case slices.Contains(tested.Assertions, ijon.Verb(y.Verb)):
+	case ijon.Verb(y.Verb).Asserts():
 		return unreached, "it was never visited"
 	case y.Observe:
 		return unused, "it only observes"

@@ -1,12 +1,12 @@
 package answer
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -116,7 +116,7 @@ func (s *Search) answer(q *funnel.Question) Answer {
 		a.Missed = s.missed(q, a.Reached > 0)
 	}
 	if s.Code != nil && len(counts.Levels) > 0 {
-		furthest := slices.MaxFunc(counts.Levels, func(x, y wire.Level) int { return cmp.Compare(x.Depth, y.Depth) })
+		furthest := slices.MaxFunc(counts.Levels, ordered.By(func(x wire.Level) int { return x.Depth }))
 		if furthest.Depth > 0 {
 			a.Furthest, a.Shared = furthest.Runs, sharedTraits(&s.Counts, furthest)
 		}
@@ -149,7 +149,7 @@ func runsFrom(counts *wire.Funnel, depth funnel.Depth) (runs uint64) {
 // failure says how far the runs with a failure had got: those of the search, and that of its stored input.
 func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) Failure {
 	f := Failure{Name: found.Name, Key: found.Keys[0], File: found.File}
-	runs := slices.DeleteFunc(slices.Clone(counts.Failures), func(r wire.FailingRuns) bool { return !slices.Contains(found.Keys, r.Key) })
+	runs := ordered.Filter(counts.Failures, func(r wire.FailingRuns) bool { return slices.Contains(found.Keys, r.Key) })
 	var again []wire.FailingRuns
 	if found.Again != nil {
 		again = countsOf(found.Again, q).Failures

@@ -181,7 +181,7 @@ func (w *way) into(s ast.Stmt) *Branch {
 			return w.enter(s.Body, s, "no run has entered the loop "+w.source(s.Pos(), s.Body.Pos()))
 		}
 	}
-	if body := clausesOf(s); w.leadsInto(body) {
+	if body := gocode.Clauses(s); w.leadsInto(body) {
 		return w.intoClause(s, body)
 	}
 	for literal := range gocode.Nodes[*ast.FuncLit](s) {
@@ -209,37 +209,15 @@ func (w *way) intoIf(s *ast.IfStmt) *Branch {
 	return w.into(s.Else)
 }
 
-// clausesOf returns the body of a switch or a select, or else nil.
-func clausesOf(s ast.Stmt) *ast.BlockStmt {
-	switch s := s.(type) {
-	case *ast.SwitchStmt:
-		return s.Body
-	case *ast.TypeSwitchStmt:
-		return s.Body
-	case *ast.SelectStmt:
-		return s.Body
-	}
-	return nil
-}
-
-// partsOf returns the end of a clause's head, and its statements.
-func partsOf(clause ast.Stmt) (colon token.Pos, body []ast.Stmt) {
-	if c, ok := clause.(*ast.CommClause); ok {
-		return c.Colon, c.Body
-	}
-	c := clause.(*ast.CaseClause)
-	return c.Colon, c.Body
-}
-
 func (w *way) intoClause(s ast.Stmt, body *ast.BlockStmt) *Branch {
 	for _, clause := range slices.Backward(body.List) { // a comment may stand after the last statement of a clause
-		colon, list := partsOf(clause)
+		colon := annot.Opening(clause) - 1
 		switch {
 		case w.goal <= colon:
 		case w.isAvoided(clause.Pos(), clause.End()):
 			return w.branch(clause, w.source(s.Pos(), body.Pos())+" never took "+w.source(clause.Pos(), colon))
 		default:
-			return w.along(list)
+			return w.along(annot.Statements(clause))
 		}
 	}
 	return nil
@@ -256,7 +234,7 @@ func (w *way) holdsBack(s ast.Stmt) bool {
 		}
 		return w.holdsBack(s.Body) && w.holdsBack(s.Else)
 	}
-	body := clausesOf(s)
+	body := gocode.Clauses(s)
 	if body == nil {
 		return annot.EndedBy([]ast.Stmt{s}) != ""
 	}
@@ -278,8 +256,7 @@ func (w *way) letsOn(clause ast.Stmt) bool {
 			return true
 		}
 	}
-	_, list := partsOf(clause)
-	return !slices.ContainsFunc(list, w.holdsBack)
+	return !slices.ContainsFunc(annot.Statements(clause), w.holdsBack)
 }
 
 // leaving describes a statement that holds back all runs.
@@ -292,8 +269,8 @@ func (w *way) leaving(s ast.Stmt) *Branch {
 		return w.branch(s, "every run left early, because "+w.source(test.Cond.Pos(), test.Cond.End())+" was never false")
 	case isIf:
 		return w.branch(s, "every run left early, in a branch of "+w.source(s.Pos(), test.Body.Pos()))
-	case clausesOf(s) != nil:
-		return w.branch(s, "every run left early, in a case of "+w.source(s.Pos(), clausesOf(s).Pos()))
+	case gocode.Clauses(s) != nil:
+		return w.branch(s, "every run left early, in a case of "+w.source(s.Pos(), gocode.Clauses(s).Pos()))
 	}
 	return w.branch(s, "every run left early")
 }

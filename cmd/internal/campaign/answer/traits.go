@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -51,7 +52,7 @@ func sharedTraits(all *wire.Funnels, level wire.Level) (shared []Trait) {
 		}
 	}
 	slices.SortFunc(shared, func(a, b Trait) int { return cmp.Or(cmp.Compare(a.Runs, b.Runs), cmp.Compare(a.Name, b.Name)) })
-	return shared[:min(len(shared), mostTraits)]
+	return ordered.Head(shared, mostTraits)
 }
 
 // chanceOfSharing returns the probability that n runs, drawn from all, are among those that have a trait.

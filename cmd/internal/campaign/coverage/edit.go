@@ -44,7 +44,7 @@ func withAnnotations(p fingerprint.Program, d *wire.Description, functions outli
 		if item.Group != "" {
 			addState(item.Title(), item.Expr, item.Pos)
 		}
-		if slices.ContainsFunc(item.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never }) {
+		if ijon.HasNever(item.Bins) {
 			checks = append(checks, fmt.Sprintln(item.Kind, item.Name, item.Expr))
 		}
 	}

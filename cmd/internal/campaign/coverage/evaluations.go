@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
@@ -57,7 +56,7 @@ func isEvaluated(item *cover.Item) bool {
 // mustEvaluate reports whether an item is a check that holds only as far as it is evaluated. That leaves out
 // unreachable, and the assertions that a program has for another tool, since the user has not declared those.
 func (v *Coverage) mustEvaluate(item *cover.Item) bool {
-	if item.Rare || !tested.Forbids(item.Bins) || item.Kind == string(ijon.VerbUnreachable) {
+	if item.Rare || !ijon.HasNever(item.Bins) || item.Kind == string(ijon.VerbUnreachable) {
 		return false
 	}
 	return !slices.ContainsFunc(v.desc.Annotations, func(a ijon.Annotation) bool {

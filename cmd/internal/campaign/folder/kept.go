@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -97,7 +98,7 @@ func PassedRuns(dir, name string) (files []string, err error) {
 	for _, e := range entries {
 		for _, ext := range inputExts {
 			file := filepath.Join(dir, keptDir, e.Name(), url.PathEscape(name)+passedMark+ext)
-			if _, err := os.Stat(file); err == nil {
+			if fspath.Exists(file) {
 				files = append(files, file)
 			}
 		}

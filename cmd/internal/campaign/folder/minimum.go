@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -236,7 +237,7 @@ func (f *Folder) Alone() (release func() error, err error) {
 	}
 	for _, e := range entries {
 		o := &Folder{Dir: f.Dir, Name: e.Name()}
-		if _, err := os.Stat(filepath.Join(o.Home(), lockFile)); err != nil || o.Name == f.Name {
+		if !fspath.Exists(filepath.Join(o.Home(), lockFile)) || o.Name == f.Name {
 			continue
 		}
 		if err := o.take(); err != nil {

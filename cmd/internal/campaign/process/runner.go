@@ -12,10 +12,10 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/death"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 

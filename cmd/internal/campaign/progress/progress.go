@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -147,11 +148,7 @@ func (s Skipped) String() string { return fmt.Sprintf("%s %s (%d)", s.Verb, s.Na
 
 // Strings returns the elements as text.
 func Strings(list []Skipped) []string {
-	text := make([]string, len(list))
-	for i, s := range list {
-		text[i] = s.String()
-	}
-	return text
+	return ordered.Map(list, Skipped.String)
 }
 
 // Best is the best value of a max-like annotation.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // sweepLists are the automatic crosses whose bins are the cases of the sweep.
@@ -48,10 +49,7 @@ func SweepOf(before, now []cover.CrossTotal, elapsed time.Duration, shards int) 
 }
 
 func totalNamed(all []cover.CrossTotal, name string) cover.CrossTotal {
-	if i := slices.IndexFunc(all, func(t cover.CrossTotal) bool { return t.Name == name }); i >= 0 {
-		return all[i]
-	}
-	return cover.CrossTotal{}
+	return ordered.Find(all, func(t cover.CrossTotal) bool { return t.Name == name })
 }
 
 // String returns how much is done and how long the rest will take, as in "12 % (about 40m left)".

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -184,8 +185,8 @@ func (r *Refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	case c == nil:
 		return nil, false, nil
 	}
-	if i := slices.IndexFunc(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); i >= 0 {
-		return r.bugs[i], true, r.learn(limited, r.bugs[i], f, c)
+	if same := ordered.Find(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); same != nil {
+		return same, true, r.learn(limited, same, f, c)
 	}
 	lacksTime := f.Unfinished && w.reaches == nil && len(r.Known.Causes(f.Key)) > 0
 	if !c.Known() && (lacksTime || r.isReported(f.Outcome())) { // a report would say nothing new, so the run is only counted

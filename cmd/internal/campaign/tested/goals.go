@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Goal says how far the campaigns in a directory are with the bins of one goal.
@@ -76,7 +77,7 @@ func nearestHoles(items []*cover.Item) (names, labels []string) {
 		}
 	}
 	slices.SortStableFunc(holes, func(a, b hole) int { return cmp.Compare(b.neighbors, a.neighbors) })
-	for _, h := range holes[:min(len(holes), mostHoles)] {
+	for _, h := range ordered.Head(holes, mostHoles) {
 		names = append(names, h.item.Title()+" = "+h.bin.Name)
 		labels = append(labels, h.item.FullLabel(h.bin))
 	}

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -33,9 +33,6 @@ type Summary struct {
 
 // mostMissed bounds Tested.Largest.
 const mostMissed = 100
-
-// Assertions are the verbs of the annotations that check something when they are evaluated.
-var Assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
 
 // Of sums up a profile of the target, except for its goals and what each annotation has seen.
 func Of(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Summary {
@@ -70,11 +67,11 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	default:
 		t.Next = worthCalling(t.Largest, dependencies, source)
 	}
-	t.Missed, t.Largest = len(t.Largest), t.Largest[:min(len(t.Largest), mostMissed)]
+	t.Missed, t.Largest = len(t.Largest), ordered.Head(t.Largest, mostMissed)
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
-		if !slices.Contains(Assertions, ijon.Verb(i.Kind)) {
-			if (inProcess || i.IsSuspicion()) && Forbids(i.Bins) {
+		if !ijon.Verb(i.Kind).Asserts() {
+			if (inProcess || i.IsSuspicion()) && ijon.HasNever(i.Bins) {
 				t.Assertions++
 			}
 			continue
@@ -89,11 +86,6 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	return t
 }
 
-// Forbids reports whether a hit of one of the bins fails a run.
-func Forbids(bins []ijon.Bin) bool {
-	return slices.ContainsFunc(bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
-}
-
 // AddAnnotations adds what each annotation has seen in a search of bytes or nodes. If the user has named a goal, it
 // adds only the annotations of that, and the checks.
 func (t *Summary) AddAnnotations(p *cover.Profile, d *wire.Description, goal string) {
@@ -102,7 +94,7 @@ func (t *Summary) AddAnnotations(p *cover.Profile, d *wire.Description, goal str
 	}
 	isShown := func(own string) bool { return goal == "" || isAdded(goal) || own == goal }
 	t.Readings = ordered.Filter(p.Readings, func(r wire.Reading) bool { return isShown(r.Goal) })
-	t.Items = itemReports(ordered.Filter(p.Items, func(i *cover.Item) bool { return isShown(i.Goal) || Forbids(i.Bins) }))
+	t.Items = itemReports(ordered.Filter(p.Items, func(i *cover.Item) bool { return isShown(i.Goal) || ijon.HasNever(i.Bins) }))
 }
 
 // isAdded reports whether ijongo adds the annotations of a goal, to aim the search.

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -56,7 +57,7 @@ func (t *Triage) Namesakes(f *folder.Failure) ([]*folder.Failure, error) {
 	rank := func(old *folder.Failure) int {
 		return slices.Index([]bool{bytes.Equal(old.Input, f.Original), old.Name == f.Name, true}, true)
 	}
-	slices.SortStableFunc(all, func(a, b *folder.Failure) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(all, ordered.By(rank))
 	return all, nil
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"

@@ -124,11 +124,6 @@ func stageNames(item *ijon.Item) (names []string) {
 	return names
 }
 
-// isNever reports whether a suspicion must never be complete.
-func isNever(item *ijon.Item) bool {
-	return slices.ContainsFunc(item.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
-}
-
 // A binList has the name of each bin of a program, by its number.
 type binList []string
 

@@ -18,12 +18,12 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -106,7 +106,7 @@ func (s *saver) want(goal string) error {
 		}
 		for k, bin := range item.Bins {
 			name := binName(&item, k)
-			isEarlyStage := item.IsSuspicion() && !isNever(&item) && !strings.HasSuffix(name, lastStage)
+			isEarlyStage := item.IsSuspicion() && !ijon.HasNever(item.Bins) && !strings.HasSuffix(name, lastStage)
 			if bin.Kind == ijon.Wanted && item.Goal != "" && !isEarlyStage {
 				of[item.Goal] = append(of[item.Goal], name)
 			}
@@ -129,7 +129,7 @@ func (s *saver) wantFurthest() {
 	for _, item := range s.suspicions {
 		names := stageNames(item)
 		for i := 1; i < len(names); i++ {
-			if slices.ContainsFunc(s.candidates, func(c *candidate) bool { return c.hit[names[i]] }) && isNever(item) {
+			if slices.ContainsFunc(s.candidates, func(c *candidate) bool { return c.hit[names[i]] }) && ijon.HasNever(item.Bins) {
 				s.wanted = slices.DeleteFunc(s.wanted, func(bin string) bool { return bin == names[i-1] })
 			}
 		}

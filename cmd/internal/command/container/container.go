@@ -12,8 +12,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An Invocation is a command of ijongo on a host.

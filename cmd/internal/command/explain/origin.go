@@ -14,11 +14,11 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )

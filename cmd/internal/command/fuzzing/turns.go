@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 

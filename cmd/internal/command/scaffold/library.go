@@ -11,9 +11,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Library is what [Write] has found out about a package that is not a main package.

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/fspath"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Setting is a call of Cluster.Setenv or Cluster.WriteFile. Key and Value may have the [Placeholder].

@@ -10,8 +10,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/flake"
 	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
 	"github.com/ijongo/ijongo/internal/base/fatal"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 const (

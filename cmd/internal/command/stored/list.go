@@ -14,12 +14,12 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/closure"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/testpattern"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Test is a stored failure or a saved goal as a regression test.

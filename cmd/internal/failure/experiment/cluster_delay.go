@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )

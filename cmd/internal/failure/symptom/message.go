@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // header matches the line above the stack of a goroutine. A letter is the name that sentences have for it.

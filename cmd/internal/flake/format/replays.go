@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/flake"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Replay is the verdict on a stored failure that has run as a regression test.

@@ -8,7 +8,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // The most past jobs in a state, and the most names of failures in all of them.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/base/fatal"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 

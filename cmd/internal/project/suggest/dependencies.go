@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // mostDependencies bounds the modules that suggestions add to a build, which instruments all of each.

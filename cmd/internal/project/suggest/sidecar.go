@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Sidecar returns suggestions as the text of a sidecar. Those that are dropped only observe.

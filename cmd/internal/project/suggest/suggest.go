@@ -15,9 +15,9 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Suggestion is a situation that may be worth declaring.

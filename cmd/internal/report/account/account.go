@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -285,10 +286,7 @@ func (s *search) finds() {
 }
 
 func (s *search) timers() {
-	var names []string
-	for _, t := range s.longTimers() {
-		names = append(names, timerText(t))
-	}
+	names := ordered.Map(s.longTimers(), timerText)
 	lead := fmt.Sprintf("outages took up to %v, and none outlasted: ", s.account.LongestOutage.Truncate(time.Millisecond))
 	s.list(row{Label: "timers", Lead: lead, Items: names}, 0, 4)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -72,7 +73,7 @@ func (s *search) allowed() {
 
 // readBy returns the machines from which a check has heard.
 func (s *search) readBy(c wire.Check) []string {
-	return slices.DeleteFunc(slices.Clone(s.account.Machines), func(machine string) bool { return !c.Reads(machine) })
+	return ordered.Filter(s.account.Machines, c.Reads)
 }
 
 // unread returns the machines from which no check has heard. If that goes for all, it returns none: the checks

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"unicode/utf8"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A diagram draws transitions as arrows between states on an ellipse. States with
@@ -129,8 +131,7 @@ func (w weights) states() (states []int) {
 	for pair := range w {
 		states = append(states, pair[0])
 	}
-	slices.Sort(states)
-	return slices.Compact(states)
+	return ordered.Distinct(states)
 }
 
 // cost returns the sum of all distances along the ellipse, times their weight. It

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A growth has the charts of a campaign.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A file is a source file with counts beside its lines.
@@ -189,7 +190,7 @@ func writeCounts(b *strings.Builder, edges []*placed) {
 	}
 	const most = 2
 	if len(parts) > most {
-		least := slices.MinFunc(edges[1:], func(x, y *placed) int { return cmp.Compare(x.Hits, y.Hits) })
+		least := slices.MinFunc(edges[1:], ordered.By(func(x *placed) uint64 { return x.Hits }))
 		parts = append(parts[:most-1], short(least.Hits), "…")
 	}
 	fmt.Fprintf(b, `<i class="%s" title="%s">%s</i>`, class,

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // With a title, the short form of a sheet has at most so many lines and columns.
@@ -64,13 +65,13 @@ func (s Sheet) Short() string {
 	type claim struct{ entry, rank int }
 	var claims []claim
 	for i, e := range s {
-		for _, rank := range e.Ranks[:min(len(e.Ranks), len(wrap(e.whole(), textWidth)))] {
+		for _, rank := range ordered.Head(e.Ranks, len(wrap(e.whole(), textWidth))) {
 			claims = append(claims, claim{i, rank})
 		}
 	}
-	slices.SortStableFunc(claims, func(x, y claim) int { return cmp.Compare(x.rank, y.rank) })
+	slices.SortStableFunc(claims, ordered.By(func(x claim) int { return x.rank }))
 	lines := make([]int, len(s))
-	for _, c := range claims[:min(len(claims), SheetLines-1)] {
+	for _, c := range ordered.Head(claims, SheetLines-1) {
 		lines[c.entry]++
 	}
 	return s.format(func(i int) []string {

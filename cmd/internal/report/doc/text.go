@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Text returns a report for a terminal or a log.
@@ -36,7 +37,7 @@ func Screen(r Report, more string) string {
 			break
 		}
 	}
-	return strings.Join(append(lines[:min(len(lines), room)], "", more, ""), "\n")
+	return strings.Join(append(ordered.Head(lines, room), "", more, ""), "\n")
 }
 
 // inLog returns the lines of a block at their full length.

@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -98,7 +99,7 @@ func placeLines(p experiment.Place, other []wire.Frame, sources *source.Finder, 
 // stackLines returns a line for the first call of a stack, its source, and a line for each of some callers.
 // The last line names further callers.
 func stackLines(stack []wire.Frame, sources *source.Finder, callers int) (lines []doc.Phrase) {
-	for i, f := range stack[:min(len(stack), 1+callers)] {
+	for i, f := range ordered.Head(stack, 1+callers) {
 		call := f.Func + "  " + f.Pos
 		if i == callers {
 			call = withCallers(stack[i:])
@@ -121,7 +122,7 @@ func withCallers(stack []wire.Frame) string {
 	names = slices.Compact(names)
 	text := stack[0].Func + "  " + stack[0].Pos
 	if len(names) > 0 {
-		text += ", from " + strings.Join(names[:min(len(names), 4)], ", ")
+		text += ", from " + strings.Join(ordered.Head(names, 4), ", ")
 	}
 	return text
 }

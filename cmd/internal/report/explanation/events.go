@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -15,10 +16,7 @@ func DrawEvents(d *doc.Document, records []wire.Record, timeline []string, heigh
 	// The document would rewrite source positions after the layout, and a label could then outgrow its column. So the
 	// positions are rewritten first, and the diagram is added while the document has no Sources.
 	sources := d.Sources
-	var abbreviated []string
-	for _, line := range timeline {
-		abbreviated = append(abbreviated, sources.Abbreviate(line))
-	}
+	abbreviated := ordered.Map(timeline, sources.Abbreviate)
 	records = slices.Clone(records)
 	for i := range records {
 		records[i].Text = sources.Abbreviate(records[i].Text)

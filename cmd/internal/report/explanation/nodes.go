@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -22,7 +23,7 @@ func (r sections) repeats(d *doc.Document) {
 
 // branches lists the code that tells the failing runs from the passing ones, the strongest first.
 func (r sections) branches(d *doc.Document) {
-	for i, s := range r.Shared[:min(len(r.Shared), 4+d.Detail*2/3)] {
+	for i, s := range ordered.Head(r.Shared, 4+d.Detail*2/3) {
 		if i == 0 {
 			d.Line("Suspects, from %s and %d passing ones near them:", plural.Of(r.Failing, "failing run"), r.Passing)
 		}

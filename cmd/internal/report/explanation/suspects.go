@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // suspects lists a few things that only failing runs do.
@@ -17,7 +18,7 @@ func (r sections) suspects(d *doc.Document) {
 	if c := r.Diagnosis.Confirmed(); len(c) > 0 && c[0].Kind != experiment.Argument { // whose code the suspects are
 		most = min(most, 3)
 	}
-	for i, s := range all[:min(len(all), most)] {
+	for i, s := range ordered.Head(all, most) {
 		if i == 0 {
 			d.Line("Suspects, which the failing runs have and the nearest passing ones lack:")
 		}
@@ -97,7 +98,7 @@ func sighting(d *doc.Document, margin string, s trait.Sighting, callers int) {
 	if s.Func != "" {
 		d.Draw("%sin %s  %s", margin, s.Func, s.Pos)
 	}
-	for _, f := range s.Callers[:min(len(s.Callers), callers)] {
+	for _, f := range ordered.Head(s.Callers, callers) {
 		d.Draw("%sfrom %s  %s", margin, f.Func, f.Pos)
 	}
 }

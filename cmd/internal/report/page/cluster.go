@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -41,10 +42,7 @@ func (x *run) addCluster(r *explain.Report, evidence []explain.Evidence) {
 	} else if i := slices.IndexFunc(x.Steps, func(s step) bool { return s.Needed }); i >= 0 {
 		x.First = x.Steps[i].Row
 	}
-	var acted []micros
-	for _, at := range r.Acted {
-		acted = append(acted, microsOf(at))
-	}
+	acted := ordered.Map(r.Acted, microsOf)
 	if len(acted) > 0 {
 		x.addChances(r.Chances, acted)
 	}
@@ -105,7 +103,7 @@ func (x *run) addSpans(spans []wire.Span) (ends map[string][]int) {
 	}
 	o := &x.Operations
 	for _, same := range ends { // the calls of a move have equal lines
-		slices.SortStableFunc(same, func(i, j int) int { return cmp.Compare(o.At[i]+o.Latency[i], o.At[j]+o.Latency[j]) })
+		slices.SortStableFunc(same, ordered.By(func(i int) micros { return o.At[i] + o.Latency[i] }))
 	}
 	return ends
 }

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -133,7 +133,7 @@ func (x *run) addRows(at micros, kind string, machine, to int, text string) int 
 
 // addChances adds how many runs fail from each event on, where that changes.
 func (x *run) addChances(chances []int, events []micros) {
-	for n, hits := range chances[:min(len(chances), len(events)+1)] {
+	for n, hits := range ordered.Head(chances, len(events)+1) {
 		if n == 0 {
 			x.Chances = append(x.Chances, chance{x.Start, hits})
 		} else if hits != chances[n-1] {
@@ -153,9 +153,7 @@ func (x *run) machine(name string) int {
 // FaultKinds returns those that the legend needs.
 func (x *run) FaultKinds() (kinds []wire.SpanKind) {
 	for _, f := range x.Faults {
-		if !slices.Contains(kinds, f.Kind) {
-			kinds = append(kinds, f.Kind)
-		}
+		kinds = ordered.Add(kinds, f.Kind)
 	}
 	return kinds
 }
@@ -163,9 +161,7 @@ func (x *run) FaultKinds() (kinds []wire.SpanKind) {
 // MarkKinds returns those that the legend needs.
 func (x *run) MarkKinds() (kinds []wire.RecordKind) {
 	for _, m := range x.Marks {
-		if !slices.Contains(kinds, m.Kind) {
-			kinds = append(kinds, m.Kind)
-		}
+		kinds = ordered.Add(kinds, m.Kind)
 	}
 	return kinds
 }
@@ -205,7 +201,7 @@ func (t *table) choices(column []int, order []string) []choice {
 	for _, i := range column {
 		all[i].Count++
 	}
-	slices.SortStableFunc(all, func(a, b choice) int { return cmp.Compare(slices.Index(order, a.Name), slices.Index(order, b.Name)) })
+	slices.SortStableFunc(all, ordered.By(func(a choice) int { return slices.Index(order, a.Name) }))
 	return all
 }
 

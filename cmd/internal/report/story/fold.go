@@ -1,9 +1,10 @@
 package story
 
 import (
-	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file fits a long run into a diagram of limited height. It folds adjacent lines into one line that summarizes
@@ -121,9 +122,7 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	if hasLimit && len(starts) >= height {
 		// There are too many folds. Keep the height-1 boundaries that would cost most to remove.
 		firstRecent := lines[len(lines)-1].Event - height*4/3 // a few more events are recent than would fit
-		slices.SortStableFunc(starts, func(i, j int) int {
-			return cmp.Compare(foldingCost(lines, i, firstRecent), foldingCost(lines, j, firstRecent))
-		})
+		slices.SortStableFunc(starts, ordered.By(func(i int) weight { return foldingCost(lines, i, firstRecent) }))
 		starts = starts[len(starts)-height+1:]
 		slices.Sort(starts)
 	}
@@ -136,13 +135,8 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 }
 
 // historyFolds returns how many of the boundaries at starts keep rows apart that are never folded.
-func historyFolds(lines []line, starts []int) (n int) {
-	for _, i := range starts {
-		if lines[i-1].standsAlone() || lines[i].standsAlone() {
-			n++
-		}
-	}
-	return n
+func historyFolds(lines []line, starts []int) int {
+	return ordered.Count(starts, func(i int) bool { return lines[i-1].standsAlone() || lines[i].standsAlone() })
 }
 
 // foldingCost returns how much a reader loses if line i is folded with the line before it. Events before firstRecent

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -162,7 +163,7 @@ func (s *Story) groupText(g lineGroup, named bool) string {
 // stepsOf joins cues and actions, as in "after 2s: kill a; heal". A cue ends in a colon, and needs no semicolon.
 func stepsOf(parts []string) string {
 	const most = 2 * mostTallied
-	text := strings.ReplaceAll(strings.Join(parts[:min(len(parts), most)], "; "), ":; ", ": ")
+	text := strings.ReplaceAll(strings.Join(ordered.Head(parts, most), "; "), ":; ", ": ")
 	if len(parts) > most {
 		text += "; …"
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file writes the label of a fold, which is one or more adjacent lines that a diagram draws as one line.
@@ -134,7 +135,7 @@ func tally(texts []string) string {
 		}
 	}
 	frequent := slices.SortedStableFunc(slices.Values(distinct), func(a, b string) int { return counts[b] - counts[a] })
-	frequent = frequent[:min(len(frequent), mostTallied)]
+	frequent = ordered.Head(frequent, mostTallied)
 	var items []string
 	rest := 0
 	for _, text := range distinct {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An ancestry knows of every input that was kept, in the corpus or the archive,
@@ -76,9 +77,7 @@ func (n *notes) kept() {
 func joined(line, more []ijon.ID) []ijon.ID {
 	line = slices.Clip(line)
 	for _, id := range more {
-		if !slices.Contains(line, id) {
-			line = append(line, id)
-		}
+		line = ordered.Add(line, id)
 	}
 	return line
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // The frontier is the cells that have holes beside them. Probes from a rare cell find little if all
@@ -24,13 +25,8 @@ const (
 func (i *item) beside(hole, bin int32) bool { return i.distance(hole, bin) == 1 }
 
 // holesBeside lists the holes that are one step from a bin.
-func (i *item) holesBeside(bin int32) (holes []int32) {
-	for _, hole := range i.holes {
-		if i.beside(hole, bin) {
-			holes = append(holes, hole)
-		}
-	}
-	return holes
+func (i *item) holesBeside(bin int32) []int32 {
+	return ordered.Filter(i.holes, func(hole int32) bool { return i.beside(hole, bin) })
 }
 
 // frontier returns the cell that promises most, and a hole beside it, or else its own bin. It returns

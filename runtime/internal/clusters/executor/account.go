@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -46,9 +47,7 @@ func (e *Executor) traits() (all []wire.Trait) {
 		all = append(all, wire.Trait{Kind: wire.TraitSetting, Name: s.Name, Value: s.Value})
 	}
 	add := func(t wire.Trait) {
-		if !slices.Contains(all, t) {
-			all = append(all, t)
-		}
+		all = ordered.Add(all, t)
 	}
 	block := e.sharedBlock()
 	for i := range block.Status.Times() {

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -161,7 +162,7 @@ func topics(goal string) (all []feature.Topic) {
 		all = append(all, t)
 	}
 	if goal != "" {
-		slices.SortStableFunc(all, func(a, b feature.Topic) int { return cmp.Compare(oneIf(a.Minor), oneIf(b.Minor)) })
+		slices.SortStableFunc(all, ordered.By(func(a feature.Topic) uint64 { return oneIf(a.Minor) }))
 		return all
 	}
 	return append(all, feature.SystemCalls()...)

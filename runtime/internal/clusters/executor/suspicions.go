@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -51,9 +52,7 @@ func (e *Executor) vocabulary() (*vocabulary, error) {
 			v.add(variant)
 		}
 	}
-	slices.Sort(v.machines)
-	slices.Sort(v.operations)
-	v.machines, v.operations = slices.Compact(v.machines), slices.Compact(v.operations)
+	v.machines, v.operations = ordered.Distinct(v.machines), ordered.Distinct(v.operations)
 	return v, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -248,7 +249,7 @@ const failedEffort = 4
 // first returns a copy of a run with n steps and the one after those. It lets go of the later ones.
 func (r *Run) first(n int) *Run {
 	s := *r.Scenario
-	s.Steps = slices.Clone(s.Steps[:min(n+1, len(s.Steps))])
+	s.Steps = slices.Clone(ordered.Head(s.Steps, n+1))
 	return &Run{Scenario: &s, Times: r.Times}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -138,9 +139,7 @@ func (g *Generator) Crosses() (all []wire.Cross) {
 	for _, f := range g.Table.All(feature.Written) {
 		g.addHoles(f)
 	}
-	for _, c := range append([]*feature.Cross{g.arguments, g.situations, g.pairs, g.states}, g.lists[:]...) {
-		all = append(all, c.Describe())
-	}
+	all = ordered.Map(append([]*feature.Cross{g.arguments, g.situations, g.pairs, g.states}, g.lists[:]...), (*feature.Cross).Describe)
 	return all
 }
 

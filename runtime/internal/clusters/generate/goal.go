@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file chooses the episodes of a run for a goal. Each state of the goal keeps an episode that has led to it.
@@ -152,10 +153,7 @@ func (s *series) promisingEpisode() *episode {
 func (s *series) varyLead(from *feature.Feature) {
 	l := s.leadTo(from)
 	l.tries++
-	var way []*episode
-	for _, e := range l.episodes {
-		way = append(way, e.clone())
-	}
+	way := ordered.Map(l.episodes, (*episode).clone)
 	if way == nil { // the last steps of another run are seldom all that has led there
 		way, l.tries = []*episode{s.composer.episodeBefore(from.Entry)}, 4*l.tries
 	}

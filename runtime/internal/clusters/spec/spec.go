@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -208,9 +209,7 @@ func (s *Spec) TurnsOff(check string) bool {
 	if !s.IsKnown(check) {
 		return false
 	}
-	if !slices.Contains(s.TurnedOff, check) {
-		s.TurnedOff = append(s.TurnedOff, check)
-	}
+	s.TurnedOff = ordered.Add(s.TurnedOff, check)
 	return true
 }
 
@@ -259,11 +258,8 @@ func VersionOf(path string) string { return path[strings.IndexByte(path, '@')+1:
 func (m *Machine) Version(name string) int { return slices.Index(m.VersionNames(), name) }
 
 // VersionNames returns those of its versions, the oldest first.
-func (m *Machine) VersionNames() (names []string) {
-	for _, path := range m.Versions {
-		names = append(names, VersionOf(path))
-	}
-	return names
+func (m *Machine) VersionNames() []string {
+	return ordered.Map(m.Versions, VersionOf)
 }
 
 // ProgramFile returns the file of a program, which is beside this one.

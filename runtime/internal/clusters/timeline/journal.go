@@ -3,7 +3,6 @@
 package timeline
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -28,7 +28,7 @@ func Journal(dir control.Dir, wd string, names spec.Roster) (*wire.Journal, erro
 	if r.err != nil || len(r.Values) == 0 && r.Cycle == nil {
 		return nil, r.err
 	}
-	slices.SortStableFunc(r.Entries, func(a, b wire.Entry) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(r.Entries, ordered.By(func(a wire.Entry) time.Duration { return a.At }))
 	r.Stacks = r.census.stacks
 	return &r.Journal, nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -73,7 +74,7 @@ const maxLosses = 20
 
 func (l *losses) records() (records []wire.Record) {
 	// Lost data comes before lost names, of which there may be many.
-	slices.SortStableFunc(l.list, func(a, b *loss) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(l.list, ordered.By((*loss).rank))
 	lines := map[lossKey]int{} // of each machine and instant
 	for _, x := range l.list {
 		lines[lossKey{machine: x.machine, at: x.at}]++

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -191,7 +192,7 @@ func (p packet) asText() string {
 	}
 	line := []rune(strings.Join(strings.Fields(text), " "))
 	if len(line) > shownRunes || cut && len(line) > 0 {
-		return string(line[:min(len(line), shownRunes)]) + " …"
+		return string(ordered.Head(line, shownRunes)) + " …"
 	}
 	return string(line)
 }

@@ -4,7 +4,6 @@ package timeline
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -223,7 +223,7 @@ func (t *transcript) MissedStep(values *control.ValueLog) *wire.Mistake {
 
 // InOrder sorts records by time. Those of one instant keep their order.
 func InOrder(records []wire.Record) []wire.Record {
-	slices.SortStableFunc(records, func(a, b wire.Record) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(records, ordered.By(func(a wire.Record) time.Duration { return a.At }))
 	return records
 }
 

@@ -3,11 +3,11 @@
 package timeline
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -40,7 +40,7 @@ func Shorten(records []wire.Record) []wire.Record {
 		if len(indexes) <= n {
 			return len(indexes)
 		}
-		slices.SortStableFunc(indexes, func(a, b int) int { return cmp.Compare(distance[a], distance[b]) })
+		slices.SortStableFunc(indexes, ordered.By(func(a int) int { return distance[a] }))
 		for _, i := range indexes[n:] {
 			drop[i] = true
 		}

@@ -3,7 +3,6 @@
 package timeline
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -215,6 +215,6 @@ func (r *Run) bounded(spans []wire.Span) (kept []wire.Span) {
 			kept = append(kept, s)
 		}
 	}
-	slices.SortStableFunc(kept, func(a, b wire.Span) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(kept, ordered.By(func(a wire.Span) time.Duration { return a.At }))
 	return kept
 }

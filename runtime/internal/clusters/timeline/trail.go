@@ -3,7 +3,6 @@
 package timeline
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -59,7 +59,7 @@ func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 			}
 		}
 	}
-	slices.SortStableFunc(t.trail, func(a, b wire.Point) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(t.trail, ordered.By(func(a wire.Point) time.Duration { return a.At }))
 	return t.trail, t.census.stacks
 }
 

@@ -10,6 +10,8 @@ package constants
 import (
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // MostRare bounds the rare values of one argument.
@@ -55,13 +57,8 @@ func NearLimits(words []string, suits func(Limit) bool) (near []int) {
 }
 
 // sharedWords counts the words that a label has. Words of one or two letters would match by chance.
-func sharedWords(label string, words []string) (n int) {
-	for _, word := range words {
-		if len(word) > 2 && strings.Contains(label, word) {
-			n++
-		}
-	}
-	return n
+func sharedWords(label string, words []string) int {
+	return ordered.Count(words, func(word string) bool { return len(word) > 2 && strings.Contains(label, word) })
 }
 
 // Select returns the first n candidates that check accepts, and that are not among the usual values.

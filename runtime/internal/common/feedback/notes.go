@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -137,5 +138,5 @@ func (n *Notes) MostUnstable() []string {
 	names := slices.SortedFunc(maps.Keys(n.differed), func(a, b string) int {
 		return cmp.Or(n.differed[b]-n.differed[a], strings.Compare(a, b))
 	})
-	return names[:min(len(names), maxUnstable)]
+	return ordered.Head(names, maxUnstable)
 }

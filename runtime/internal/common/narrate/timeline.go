@@ -4,11 +4,11 @@ package narrate
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -124,9 +124,7 @@ func (t *Timeline) log(line string) {
 
 func (t *Timeline) enter(node int) {
 	t.update(func(e *event) {
-		if !slices.Contains(e.nodes, node) {
-			e.nodes = append(e.nodes, node)
-		}
+		e.nodes = ordered.Add(e.nodes, node)
 	})
 }
 
@@ -138,13 +136,8 @@ func (t *Timeline) update(f func(*event)) {
 }
 
 // dequeuedMessages returns the messages that the event has taken from the network.
-func (e *event) dequeuedMessages() (messages []entry) {
-	for _, x := range e.entries {
-		if x.action == Take {
-			messages = append(messages, x)
-		}
-	}
-	return messages
+func (e *event) dequeuedMessages() []entry {
+	return ordered.Filter(e.entries, func(x entry) bool { return x.action == Take })
 }
 
 // The forms of line, as package story reads them.

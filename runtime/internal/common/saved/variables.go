@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // envChild is set in a process that RunWithout has started.
@@ -21,10 +23,7 @@ var shell = os.Environ()
 // Lacking returns the name of the first variable that the shell does not have, or "". Env has NAME=VALUE, or NAME
 // alone for any value.
 func Lacking(env []string) string {
-	var names []string
-	for _, v := range shell {
-		names = append(names, nameOf(v))
-	}
+	names := ordered.Map(shell, nameOf)
 	for _, v := range env {
 		if !slices.Contains(shell, v) && !slices.Contains(names, v) {
 			return nameOf(v)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -75,6 +76,5 @@ func namesOf(topics []*states.Topic) (full, short []string) {
 			short = append(short, topic.Short)
 		}
 	}
-	slices.Sort(full)
-	return slices.Compact(full), short
+	return ordered.Distinct(full), short
 }

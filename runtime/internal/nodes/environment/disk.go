@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A File is a list of records on the disk of a machine.
@@ -67,7 +68,7 @@ func (p *Process) Open(name string) *File {
 	w := p.machine.w
 	w.hasFiles = true
 	if len(w.Files) < maxKinds {
-		w.Files = appendNew(w.Files, name)
+		w.Files = ordered.Add(w.Files, name)
 	}
 	d := &p.machine.disk
 	for _, f := range *d {

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file checks the streams that a library provides.
@@ -79,8 +80,8 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 // flow returns a direction of a stream, which it adds if necessary.
 func (w *World) flow(key any, from, to int) *flow {
 	hash := deep.Hash(key)
-	if i := slices.IndexFunc(w.flows, func(f *flow) bool { return f.from == from && f.to == to && f.keyHash == hash }); i >= 0 {
-		return w.flows[i]
+	if f := ordered.Find(w.flows, func(f *flow) bool { return f.from == from && f.to == to && f.keyHash == hash }); f != nil {
+		return f
 	}
 	f := &flow{key: key, keyHash: hash, from: from, to: to}
 	f.back = &flow{key: key, keyHash: hash, from: to, to: from, back: f}

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -94,7 +95,7 @@ func (p *Process) sampleLoop() (iterations int) {
 	if isInBackground || len(calls) == 0 || !h.isLate && !slices.Contains(h.endless, calls[0].Func) {
 		return lap
 	}
-	h.endless = appendNew(h.endless, calls[0].Func)
+	h.endless = ordered.Add(h.endless, calls[0].Func)
 	h.laps = 0
 	if p.IsFaulty() && (w.Scheduler == nil || w.Scheduler.MayStop()) {
 		p.machine.breakDown("does not leave a loop in " + calls[0].Short())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
@@ -67,22 +68,15 @@ func (h *Harness) learn(spec *Spec) {
 	h.goroutines = h.goroutines || spec.Goroutines
 	for _, s := range spec.Settings {
 		if s.IsInBytes() {
-			h.Settings = appendNew(h.Settings, s.Name)
+			h.Settings = ordered.Add(h.Settings, s.Name)
 		}
 		for _, value := range s.Values {
-			h.values[s.Name] = appendNew(h.values[s.Name], value)
+			h.values[s.Name] = ordered.Add(h.values[s.Name], value)
 		}
 	}
 	for _, op := range spec.Ops {
-		h.Ops = appendNew(h.Ops, op.Name)
+		h.Ops = ordered.Add(h.Ops, op.Name)
 	}
-}
-
-func appendNew(list []string, s string) []string {
-	if slices.Contains(list, s) {
-		return list
-	}
-	return append(list, s)
 }
 
 // CheckChoice returns an error unless the harness has the setting and its value.

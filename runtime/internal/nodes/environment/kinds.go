@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // messageKinds names the kind of a message, so that a step can say "lose every MsgApp". The first rule that applies
@@ -75,7 +76,7 @@ func (k *messageKinds) ofContent(message any) string {
 	name = key.name(isTag)
 	if len(k.known) < maxKinds {
 		k.known[key] = name
-		k.names = appendNew(k.names, name)
+		k.names = ordered.Add(k.names, name)
 	}
 	return name
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -187,7 +188,7 @@ func (w *World) noteCut(a *Achievement, senders, receivers course.Set) {
 // noteMessage notes that the current step acts on a message.
 func (w *World) noteMessage(message any) {
 	if a := w.achievement(); a != nil {
-		a.Met = appendNew(a.Met, w.kinds.of(message))
+		a.Met = ordered.Add(a.Met, w.kinds.of(message))
 	}
 }
 
@@ -210,13 +211,13 @@ func (w *World) noteCall(object any) (name string) {
 
 func (l *Ledger) noteName(name string) {
 	if l.on && name != "" && len(l.Names) < maxKinds {
-		l.Names = appendNew(l.Names, name)
+		l.Names = ordered.Add(l.Names, name)
 	}
 }
 
 func (l *Ledger) notePlace(at *Place) {
 	if l.on && at.visits == 1 {
-		l.Places = appendNew(l.Places, at.Name)
+		l.Places = ordered.Add(l.Places, at.Name)
 	}
 }
 

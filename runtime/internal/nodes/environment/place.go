@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Place is where a trigger can come without an annotation: a callback, or a statement that uses a lock or a channel.
@@ -118,7 +119,7 @@ func (w *World) StrikeAt(at *Place, node int, actions []course.Step) {
 // PlaceNames returns the names of the places, each once.
 func (w *World) PlaceNames() (names []string) {
 	for _, at := range w.Places {
-		names = appendNew(names, at.Name)
+		names = ordered.Add(names, at.Name)
 	}
 	return names
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
@@ -80,7 +81,7 @@ func (p *Process) survives(call course.Call, object any) bool {
 	}
 	if name != "" { // the run keeps a ledger
 		a := &m.w.Ledger.Steps[m.plannedBy]
-		a.Met = appendNew(a.Met, name)
+		a.Met = ordered.Add(a.Met, name)
 	}
 	m.crashAsPlanned()
 	return false // a check has made the call

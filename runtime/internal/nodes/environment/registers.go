@@ -11,6 +11,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // An access is the read or write of a key that a request has made. Each write stores the ID of its request, so the
@@ -136,7 +137,7 @@ func (w *World) checkRegister(key string) {
 		return
 	}
 	witness = history.WithSources(witness)
-	slices.SortFunc(witness, func(a, b *consistency.Access) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(witness, ordered.By(func(a *consistency.Access) int { return a.ID }))
 	witness = slices.Compact(witness)
 	var parts []string
 	for _, a := range witness {

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -169,7 +170,7 @@ func (m *machine) traceCrash(c course.Crash, lost int, losses []string) {
 	}
 	m.trace(text)
 	const mostLosses = 8
-	for _, loss := range losses[:min(len(losses), mostLosses)] {
+	for _, loss := range ordered.Head(losses, mostLosses) {
 		m.trace("has a " + loss)
 	}
 	if more := len(losses) - mostLosses; more > 0 {

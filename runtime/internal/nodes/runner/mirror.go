@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -142,7 +143,7 @@ func (d *draft) text(fields ...*string) {
 			d.data = append(d.data, *field...)
 			continue
 		}
-		*field = string(d.data[:min(size, len(d.data))])
+		*field = string(ordered.Head(d.data, size))
 		d.data = d.data[len(*field):]
 	}
 }

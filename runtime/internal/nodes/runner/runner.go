@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
@@ -194,5 +195,5 @@ func (r *Runner) playBytes(input []byte) (*sim.Violation, error) {
 
 // bounded cuts a byte input to the number of events that a scenario can hold. Other fuzzers may make longer inputs.
 func (r *Runner) bounded(input []byte) []byte {
-	return input[:min(len(input), r.layout.Header+course.MaxEvents*r.layout.Record)]
+	return ordered.Head(input, r.layout.Header+course.MaxEvents*r.layout.Record)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -63,9 +64,7 @@ func (c *Catalog) Learn(s Sealed, kind string, message any, sender int, run uint
 			c.Fields = append(c.Fields, f)
 		}
 		for _, e := range s.editsOf(p) { // a pointer may have been nil so far
-			if !slices.Contains(f.Edits, e) {
-				f.Edits = append(f.Edits, e)
-			}
+			f.Edits = ordered.Add(f.Edits, e)
 		}
 		if s.isAtom(p.Inner.Type()) {
 			f.IsAtom = true

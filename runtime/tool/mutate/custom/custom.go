@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -67,7 +68,7 @@ func (m *Mutator) setMaxLen(maxLen int) {
 // empty. The result is valid until the next call.
 func (m *Mutator) Fuzz(in, other []byte, maxLen int) []byte {
 	m.setMaxLen(maxLen)
-	in = in[:min(len(in), m.maxLen)]
+	in = ordered.Head(in, m.maxLen)
 	m.buf = append(m.buf[:0], in...)
 	m.method = mutant
 	if hasEvents := m.layout.Record > 0; hasEvents { // AFL++ itself is as good at making plain bytes

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -31,12 +32,12 @@ func (f *follower) neighbors(p *wire.Played) ([]Variant, error) {
 	// After the adapted steps come the best guesses of where an edit has moved the bug, and then longer and stronger
 	// faults, in case a fix is incomplete.
 	adapted := adaptedToHarness(s, p)
-	likely := neighbor.InTurns(bestNearby, bestLookalikes, otherPackets(s, p))
+	likely := ordered.InTurns(bestNearby, bestLookalikes, otherPackets(s, p))
 	longer := variantsOf(labelLongerFault, longestFaults(s, p))
 
 	// All other guesses share the remaining runs.
-	visits := neighbor.InTurns(otherVisits(s), laterVisits(s))
-	unlikely := neighbor.InTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
+	visits := ordered.InTurns(otherVisits(s), laterVisits(s))
+	unlikely := ordered.InTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
 
 	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, stronger(s, p), unlikely))
 	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
@@ -110,7 +111,7 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 		edit.Renumbered(s, firstOfPair),
 	)
 	longer := variantsOf("with longer delays of packets", edit.WithLaterPackets(s, 2), edit.WithLaterPackets(s, 8))
-	return neighbor.InTurns(others, longer)
+	return ordered.InTurns(others, longer)
 }
 
 // otherMachines returns variants that swap the victim of the last fault with each other server. The clients may no
@@ -170,12 +171,7 @@ func lastVictim(s *scenario.Scenario) (victim string, ok bool) {
 // withNewMachines handles machines that were added to the harness after s was saved, and that could route around a
 // partition. It returns two scenarios, which add these machines to one or the other end of each faulty link.
 func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
-	var added []string
-	for _, name := range p.Machines {
-		if !slices.Contains(s.Machines, name) {
-			added = append(added, name)
-		}
-	}
+	added := ordered.Filter(p.Machines, func(name string) bool { return !slices.Contains(s.Machines, name) })
 	if len(s.Machines) == 0 || len(added) == 0 || isHarsh(s, p) {
 		return nil
 	}
@@ -220,7 +216,7 @@ func otherVisits(s *scenario.Scenario) []Variant {
 		}
 		lists = append(lists, moved)
 	}
-	return neighbor.InTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // otherTimes returns the scenario with its times stretched and shrunk, as a changed timeout may require. The

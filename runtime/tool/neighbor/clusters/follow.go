@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -291,7 +292,7 @@ func (f *follower) replacements(n int) []Variant {
 		if m.Replacements == 0 || len(all) > n {
 			canPass = false
 		}
-		all = all[:min(len(all), n)]
+		all = ordered.Head(all, n)
 	}
 	variants := variantsOf(labelOtherPlace, all...)
 	if !canPass {
@@ -309,7 +310,7 @@ func (f *follower) lookalikes() (all []Variant) {
 	const most = 20 // more than there are runs for
 	for _, m := range slices.Backward(f.moves) {
 		_, rest := m.alternatives()
-		for _, t := range rest[:min(len(rest), most)] {
+		for _, t := range ordered.Head(rest, most) {
 			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: labelOtherPlace})
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -31,7 +31,7 @@ func (f *follower) otherPlaces() (nearby, whileBusy []Variant, err error) {
 		triggers := f.Around(f.scenario, o.step, o.outcome, placesPerStep)
 		nearbyByStep = append(nearbyByStep, movedTo(f.scenario, o.step, triggers))
 	}
-	return neighbor.InTurns(nearbyByStep...), whileBusy, nil
+	return ordered.InTurns(nearbyByStep...), whileBusy, nil
 }
 
 // An observation is a run that follows the scenario until a step is due, omits the action of that step, and records
@@ -71,7 +71,7 @@ func (f *follower) observeMovableSteps() (all []observation, err error) {
 func (f *follower) busyVariants(o observation) []Variant {
 	s := f.scenario
 	places := f.Survey(s, o.step, o.outcome)
-	return neighbor.InTurns(delayedAt(s, o.step, places.Unlocks()), afterAndAt(s, o.step, places.LaterWork()))
+	return ordered.InTurns(delayedAt(s, o.step, places.Unlocks()), afterAndAt(s, o.step, places.LaterWork()))
 }
 
 // movedTo returns a variant for each trigger, in which step i acts at that trigger.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -56,7 +56,7 @@ func (s *search) nearest(t *trial) []change {
 	for i := len(t.Steps) - 1; i >= earliest; i-- {
 		lists = append(lists, s.changesAt(t, i))
 	}
-	return neighbor.InTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // randomChange returns either one of the changes of a random step, or a random change of the waits.
@@ -87,7 +87,7 @@ func (s *search) otherSeed() change {
 func (s *search) changesAt(t *trial, i int) (all []change) {
 	original := &t.Steps[i]
 	if original.When != nil {
-		all = neighbor.InTurns(otherVisits(original.When, i), s.otherPlaces(t, i))
+		all = ordered.InTurns(otherVisits(original.When, i), s.otherPlaces(t, i))
 	}
 	if original.IsCrash() {
 		all = append(all, otherCrashes(t, i)...)

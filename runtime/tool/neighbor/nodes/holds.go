@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -36,10 +37,10 @@ func (s *search) otherPlaces(t *trial, i int) (all []change) {
 		other, _ := functionOf(place)
 		return commonPrefix(function, other)
 	}
-	places := slices.DeleteFunc(slices.Clone(s.best.played.Places), func(place string) bool { return place == original.Name })
+	places := ordered.Filter(s.best.played.Places, func(place string) bool { return place != original.Name })
 	slices.SortStableFunc(places, func(a, b string) int { return likeness(b) - likeness(a) })
 	for _, nth := range slices.Compact([]int{1, original.Nth}) {
-		for _, place := range places[:min(len(places), mostPlaces)] {
+		for _, place := range ordered.Head(places, mostPlaces) {
 			all = append(all, waitAt(i, original.Name, place, nth))
 		}
 	}

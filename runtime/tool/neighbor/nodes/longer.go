@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
@@ -49,7 +49,7 @@ func (s *search) outages(t *trial) []change {
 		first := faults[len(faults)-1]
 		lists = append(lists, append(s.extensions(t, d), s.standstill(last, d), s.standstill(first, d)))
 	}
-	return neighbor.InTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // extensions returns changes that let each fault last d, while the steps keep their times.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -19,7 +19,7 @@ func (s *search) powerCuts(t *trial) []change {
 		return nil
 	}
 	losses := []change{cutPower(""), cutPower("tail"), cutPower("some")}
-	return neighbor.InTurns(losses, s.cutsBeforeSyncs(t, ownNodes))
+	return ordered.InTurns(losses, s.cutsBeforeSyncs(t, ownNodes))
 }
 
 // ownNodes lets a power cut hit the nodes of the crash from which it is made.
@@ -44,7 +44,7 @@ func (s *search) cutsBeforeSyncs(t *trial, nodes scenario.Target) []change {
 		}
 		lists = append(lists, list)
 	}
-	return neighbor.InTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // cutPower turns each crash into a power cut that has a loss in all files.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -35,7 +35,7 @@ func (s *search) repeatedFaults(t *trial) []change {
 	if lists == nil {
 		return nil
 	}
-	return neighbor.InTurns(slices.Insert(lists, 0, []change{s.repeatAll("all steps twice", 1), s.repeatAll("all steps 4 times", 3)})...)
+	return ordered.InTurns(slices.Insert(lists, 0, []change{s.repeatAll("all steps twice", 1), s.repeatAll("all steps 4 times", 3)})...)
 }
 
 // repeatAfter adds copies of the fault of step i. Each begins some time after the end of the previous one.

@@ -5,7 +5,7 @@ package nodes
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,7 +22,7 @@ func (s *search) tryStronger() error {
 	s.tried.Add(s.best.Scenario)
 	s.runsLeft = s.Runs / 2
 	outages := s.take(s.outages(s.best), s.runsLeft/8)
-	single := s.take(neighbor.InTurns(s.strengthenings(s.best)...), s.runsLeft*2/3)
+	single := s.take(ordered.InTurns(s.strengthenings(s.best)...), s.runsLeft*2/3)
 	if err := s.playUntil(single, s.isExpected); err != nil {
 		return err
 	}

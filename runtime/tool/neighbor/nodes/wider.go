@@ -5,7 +5,7 @@ package nodes
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -72,7 +72,7 @@ func (s *search) onOneMoreNode(t *trial) []change {
 		}
 		lists = append(lists, list)
 	}
-	return neighbor.InTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // onAddedNodes returns changes for a harness that has gained two or four nodes, and so needs a larger majority. A
@@ -104,8 +104,7 @@ func (t *trial) victims() (names []string) {
 	for _, i := range t.lastSteps(isFault) {
 		names = slices.Concat(names, t.namesOf(i, t.Steps[i].Target), t.namesOf(i, t.Steps[i].Other))
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return ordered.Distinct(names)
 }
 
 // namesOf returns the nodes of a target of step i in the trial's run. It returns none for "all" and "peers".

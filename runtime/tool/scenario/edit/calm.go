@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -13,7 +14,7 @@ import (
 // that the run has not reached. Once the faults are removed, the states that they waited for may never come.
 func Timed(s *scenario.Scenario, acted []time.Duration) *scenario.Scenario {
 	c := s.Clone()
-	c.Steps = c.Steps[:min(len(c.Steps), len(acted))]
+	c.Steps = ordered.Head(c.Steps, len(acted))
 	for i, step := range c.Steps {
 		if IsFault(step) || !Acts(step) {
 			c.Steps[i] = scenario.Step{At: acted[i], Seed: step.Seed, Action: step.Action, Outage: step.Outage}

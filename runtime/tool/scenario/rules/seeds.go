@@ -7,6 +7,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -106,7 +107,7 @@ func (v *Verdict) pass(s *scenario.Scenario, o wire.Outcome) {
 		return
 	}
 	v.Missed = nil
-	switch lost := slices.DeleteFunc(slices.Clone(o.Played.Idle), func(i wire.Idle) bool { return !i.Lost }); {
+	switch lost := ordered.Filter(o.Played.Idle, func(i wire.Idle) bool { return i.Lost }); {
 	case len(lost) > 0:
 		if v.passes == 0 && (len(v.Idle) == 0 || lost[0].Step >= v.Idle[0].Step) { // the run that got furthest says most
 			v.Result = Ineffective

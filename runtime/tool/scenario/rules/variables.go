@@ -5,17 +5,14 @@ package rules
 import (
 	"fmt"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // Unrecorded returns the variables that a failure was found with, and whose values are not recorded. Env has
 // NAME=VALUE, or NAME alone. Such a variable may have another value now, or none, so a pass proves nothing.
-func Unrecorded(env []string) (names []string) {
-	for _, v := range env {
-		if !strings.Contains(v, "=") {
-			names = append(names, v)
-		}
-	}
-	return names
+func Unrecorded(env []string) []string {
+	return ordered.Filter(env, func(v string) bool { return !strings.Contains(v, "=") })
 }
 
 // WhyUnrecorded says why a pass proves nothing if env has [Unrecorded] variables. Otherwise it returns "".

@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket/buckettest"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Fleet is the shards of one store.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package ordered has the operations on lists that package slices lacks. None depends on the random order of a map, so
 // equal input gives equal reports.
 package ordered
@@ -31,7 +33,8 @@ func Add[V comparable](list []V, v V) []V {
 	return append(list, v)
 }
 
-// InTurns returns the first value of each list, then the second of each, and so on.
+// InTurns returns the first value of each list, then the second of each, and so on. If there is time only for
+// the beginning of the result, one list does not use it up.
 func InTurns[V any](lists ...[]V) (all []V) {
 	for i := 0; slices.ContainsFunc(lists, func(list []V) bool { return i < len(list) }); i++ {
 		for _, list := range lists {
