@@ -28,7 +28,7 @@ const (
 	TermAdd
 	TermSub
 	TermMul
-	TermQuo // by 0 it is 0
+	TermQuo // by a constant other than 0
 	TermRem // likewise
 	TermEqual
 	TermDiffers
@@ -79,9 +79,6 @@ func (t *Term) apply(a, b uint64) uint64 {
 		return bitOf(t.ordered(a) < t.ordered(b))
 	case TermAtMost:
 		return bitOf(t.ordered(a) <= t.ordered(b))
-	}
-	if b == 0 {
-		return 0
 	}
 	quotient := a / b
 	if t.Signed {

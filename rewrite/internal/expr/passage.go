@@ -24,6 +24,8 @@ type Value struct {
 	Text string
 	Kind Kind   // a byte slice counts as a String
 	Type string // of the kind Other, whose hash depends on the type
+
+	IsInterface bool // the hash of its dynamic value may leave out what differs
 }
 
 // Bits returns what stands for a constant in a passage, unless it is no integer of 64 bits, bool or string.
@@ -97,6 +99,7 @@ func (c *caller) value(x Operand) string {
 		v.Kind = String
 	case Other:
 		v.Type = types.TypeString(types.Unalias(x.Type), (*types.Package).Name)
+		v.IsInterface = types.IsInterface(x.Type)
 	}
 	c.values = append(c.values, v)
 	switch {

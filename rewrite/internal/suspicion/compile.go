@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"go/types"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -168,6 +169,8 @@ func (c *compiler) value(i int) operand {
 		return c.failAt(pos, c.valuesHint(), "too many arguments: %s has %s", c.place.Name, plural.Of(len(values), "value"))
 	case values[i].Kind == expr.Float:
 		return c.failAt(pos, "write _, or a cover that converts it to an integer", "a stage cannot compare the float %s", values[i].Text)
+	case values[i].IsInterface:
+		return c.failAt(pos, "write _, or a cover with an integer, a string or a bool such as err != nil", "a stage cannot compare the interface %s", values[i].Text)
 	}
 	v := values[i]
 	return operand{term: ijon.Term{Op: ijon.TermValue, N: uint64(i)}, class: classes[v.Kind], typ: v.Type, text: v.Text}
@@ -240,7 +243,11 @@ func (c *compiler) use(n *name) operand {
 func (c *compiler) checkUses() {
 	for _, n := range c.names {
 		if !n.isUsed && n.class != node {
-			c.failAt(n.pos, c.spellingHint(n.text)+"write _ for any value", "%s is named and never used", n.text)
+			hint := "write _ for any value"
+			if n.class == text {
+				hint += ", or " + strconv.Quote(n.text) + " for that text"
+			}
+			c.failAt(n.pos, c.spellingHint(n.text)+hint, "%s is named and never used", n.text)
 		}
 	}
 }

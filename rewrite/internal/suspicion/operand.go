@@ -139,7 +139,10 @@ func (c *compiler) identifier(pos token.Position, id string) operand {
 	if k := c.constant(id, append([]Place{*c.place}, c.Places...)...); k != nil {
 		return c.literal(pos, k.Val())
 	}
-	return c.failAt(pos, c.spellingHint(id)+"a name gets its value as an argument, as in PLACE("+id+")", "no stage so far has named %s", id)
+	if id == "nil" {
+		return c.failAt(pos, "let the annotation have a bool, such as p != nil", "a stage cannot compare with nil")
+	}
+	return c.failAt(pos, c.spellingHint(id)+"a name gets its value as an argument, as in PLACE("+id+"), or its node after on", "no stage so far has named %s", id)
 }
 
 func (c *compiler) selector(pos token.Position, n *ast.SelectorExpr) operand {
@@ -210,8 +213,8 @@ func (c *compiler) arithmetic(e *annot.Expr, n *ast.BinaryExpr) operand {
 	switch {
 	case x.class == invalid || y.class == invalid:
 		return operand{class: invalid}
-	case (n.Op == token.QUO || n.Op == token.REM) && y.constant != nil && y.term.N == 0:
-		return c.failAt(e.Position(n.Y.Pos()), "", "division by zero")
+	case (n.Op == token.QUO || n.Op == token.REM) && (y.constant == nil || y.term.N == 0):
+		return c.failAt(e.Position(n.Y.Pos()), "divide by a constant other than 0, or multiply the other side", "%s may be a division by zero", e.Part(n))
 	case x.constant != nil && y.constant != nil:
 		return c.literal(e.Position(n.Pos()), fold(n.Op, x, y))
 	case !isKnown:
