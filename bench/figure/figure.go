@@ -62,7 +62,7 @@ var Figures = []Figure{
 	},
 	{
 		Name: "suspicions", About: "deep bugs of etcd/raft, each with a suspicion as the goal",
-		Sets: []string{Suspected}, Arms: []string{runner.Random, "suspicion"}, Limit: seconds(30), Seeds: 10,
+		Sets: []string{Suspected}, Arms: []string{runner.Random, "suspicion"}, Limit: seconds(20), Seeds: 10,
 		list: deepSubjects("suspicions"), tables: (*report).deep,
 	},
 	{

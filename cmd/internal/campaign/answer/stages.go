@@ -112,6 +112,13 @@ func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
 	}
 	if own.Came > 0 && index > 0 {
 		stage.Cause, stage.Remedy = fmt.Sprintf("%s %s, but never%s", cover.LineRan, plural.Of(own.Came, "time"), cover.After(index)), reorder
+		if s.Account != nil && s.Account.Nodes != nil {
+			stage.Remedy += "; a call by a check of the harness passes no stage"
+		}
+		return
+	}
+	if own.Came > 0 && stage.Came == 0 {
+		stage.Cause, stage.Remedy = "its line ran only when the harness called it, as in a check", "name a place in the work of a node"
 		return
 	}
 	stage.Branch = s.Code.Obstacle(s.Code.linesOf(place, a)...)

@@ -79,7 +79,7 @@ func (a *Answer) breaks() string {
 		}
 		keys = append(keys, key)
 	}
-	text := "a run that reached it fails with " + strings.Join(plural.Some(keys, mostNames), ", ")
+	text := "a run that reached it fails with " + strings.Join(plural.Some(slices.Compact(slices.Sorted(slices.Values(keys))), mostNames), ", ")
 	if a.Passed > 0 && !a.Never {
 		text += fmt.Sprintf("; %s passed", plural.Of(a.Passed, "other"))
 	}

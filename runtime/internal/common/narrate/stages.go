@@ -22,7 +22,7 @@ type Attempt struct {
 // IsComplete reports whether the attempt has passed all stages.
 func (a Attempt) IsComplete() bool { return len(a.Moments) == len(a.Stages) }
 
-// mostAttempts is how many suspicions a timeline marks.
+// mostAttempts is how many suspicions a timeline marks, beside one that is sought.
 const mostAttempts = 3
 
 // Attempts returns those that are worth marking in the timeline of the latest run, the most telling first. They are the
@@ -45,6 +45,10 @@ func Attempts(sought string) []Attempt {
 	}
 	if n == 0 && len(begun) > 0 && (len(begun[0].Moments) > 1 || len(suspicions) == 1) {
 		n = 1
+	}
+	wanted := slices.IndexFunc(begun, func(a Attempt) bool { return a.IsSought })
+	if wanted >= n {
+		return append(begun[:n], begun[wanted])
 	}
 	return begun[:n]
 }

@@ -30,6 +30,7 @@ type Harness struct {
 	values  map[string][]string // the possible values of each setting, by its name
 	setFlag scenario.Choices    // the values that the user has given with the flag -set
 
+	MostNodes    int  // with any choice of settings
 	MayHaveLiars bool // with at least one choice of settings
 	goroutines   bool // at least one choice of settings has goroutines, so all runs use the scheduler
 }
@@ -65,6 +66,7 @@ func NewHarness(describe Describer, setFlag scenario.Choices) (*Harness, error) 
 // learn adds the settings, values and operations of spec to h.
 func (h *Harness) learn(spec *Spec) {
 	h.MayHaveLiars = h.MayHaveLiars || spec.HasLiars
+	h.MostNodes = max(h.MostNodes, spec.Nodes)
 	h.goroutines = h.goroutines || spec.Goroutines
 	for _, s := range spec.Settings {
 		if s.IsInBytes() {

@@ -5,6 +5,8 @@ package runner
 import (
 	"github.com/ijongo/ijongo/runtime/internal/bytes/search"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
@@ -35,6 +37,10 @@ const (
 // newDriver returns the search of nodes, or that of bytes if the command has named its channels of feedback.
 func (r *Runner) newDriver(w *worker.Worker) (worker.Driver, error) {
 	config := w.Config
+	v := refusal.Vocabulary{Whole: "harness", Member: "node", Nodes: course.Names(r.world.MostNodes), Operations: r.world.Ops}
+	if err := v.CheckSuspicions(config.Goal); err != nil {
+		return nil, err
+	}
 	if len(config.Feedback) > 0 {
 		return search.New(w)
 	}

@@ -35,7 +35,9 @@ func (s *Search) beginAscent(c *climb) error {
 		c.restartIfDue()
 	}
 	p := s.choosePool(&c.levels[s.chooseLevel(c)])
-	s.run.ascent = ascent{climb: c, used: s.used[:0], isBrief: s.uses.shortcuts && !s.chance(recoveryShare)}
+	// Without a goal the user wants any bug, and many show only in the checks of the recovery.
+	isBrief := s.config.Goal != "" && s.uses.shortcuts && !s.chance(recoveryShare)
+	s.run.ascent = ascent{climb: c, used: s.used[:0], isBrief: isBrief}
 	if len(p.ways) == 0 {
 		s.copyMixture(0)
 		err := s.begin()
@@ -251,7 +253,7 @@ func (s *Search) endClimbs() {
 	cost := float64(s.world.Tally.Tasks + stageOverhead)
 	s.played += cost
 	for _, c := range s.climbs {
-		if c != nil && c.isComplete() && s.world.Tally.NoVerdict == "" {
+		if c != nil && c.isReached() && s.world.Tally.NoVerdict == "" {
 			c.reached++
 		}
 	}

@@ -20,7 +20,7 @@ type climb struct {
 	levels []level // from 0 to the number of stages
 
 	spent   float64 // tasks, each divided by the weight that the climb had then
-	reached int     // runs that have passed the last stage, and have gone on to their checks
+	reached int     // runs that have reached the suspicion, and have gone on to their checks
 
 	restarts, runs int // the runs are those since the latest restart
 
@@ -88,6 +88,9 @@ func newClimbs(goal string) (climbs []*climb) {
 
 // isComplete reports whether the current run has passed the last stage.
 func (c *climb) isComplete() bool { return c.progress.level == len(c.Stages) }
+
+// isReached reports whether the current run counts towards the answer. For a check that takes only the first stage.
+func (c *climb) isReached() bool { return c.isComplete() || c.Never && c.progress.level > 0 }
 
 // weight is the share of the turns that a climb gets. It falls once many runs have reached the suspicion.
 func (c *climb) weight() float64 {

@@ -3,8 +3,6 @@
 package strike
 
 import (
-	"math"
-
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -59,13 +57,6 @@ func (t *tally) lift(c choice) float64 {
 	return (with.wins + prior) / (expected + prior)
 }
 
-func (t *tally) triesWith(c choice) float64 {
-	if with := t.with[c]; with != nil {
-		return with.tries
-	}
-	return 0
-}
-
 // leaveLevel counts the run at a level, which it gets beyond or at which it ends.
 func (s *Search) leaveLevel(level int, hasWon bool) {
 	r := &s.run
@@ -93,8 +84,7 @@ func (s *Search) preferSettings(header course.Header, settings []course.Setting)
 		s.wayWeights = s.wayWeights[:0]
 		for _, value := range setting.Values {
 			c := choice{setting: scenario.Choice{Name: setting.Name, Value: value}}
-			// The easiest settings may be harmless, so a value loses weight while the suspicion holds with it.
-			weight := math.Pow(1+s.run.levels[len(s.run.Stages)].leads.triesWith(c)/oftenHeld, -1)
+			weight := 1.0
 			for i := range s.run.Stages {
 				weight *= s.run.levels[i].leads.lift(c)
 			}
@@ -111,5 +101,5 @@ func (s *Search) partWeight(p part) float64 {
 		return 1
 	}
 	lift := s.run.levels[s.run.progress.level].leads.lift(choice{part: p})
-	return max(math.Pow(lift, 2), leastLift)
+	return max(lift*lift, leastLift)
 }

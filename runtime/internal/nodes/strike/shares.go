@@ -139,12 +139,11 @@ const (
 const (
 	// The shares of the tasks that go to climbs. The other runs ignore the stages.
 	goalClimbingShare  = 0.85
-	usualClimbingShare = 0.66
+	usualClimbingShare = 0.5
 	leastGoalShare     = 0.5 // however often the goal has held, and if the other runs seek it too
 
 	oftenReached  = 1000 // runs, after which a suspicion gets half as many turns
 	enoughReached = 100  // runs, after which the runs of other climbs are abandoned although they have reached it
-	oftenHeld     = 50   // runs, after which a value of a setting is drawn half as often
 	restartRuns   = 500  // the shortest period between two restarts
 
 	mostStageWays = 64 // in a pool

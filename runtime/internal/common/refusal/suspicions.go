@@ -1,0 +1,59 @@
+//go:build go1.26
+
+package refusal
+
+import (
+	"fmt"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+)
+
+// A Vocabulary is what the suspicions of a harness can name.
+type Vocabulary struct {
+	Whole, Member     string // such as "cluster" and "machine"
+	Nodes, Operations []string
+	HasWorkloads      bool // these have operations whose names are not known in advance
+}
+
+// CheckSuspicions refuses a search that is to answer a suspicion about something that the harness lacks. A place after
+// ! that cannot come would forbid nothing, and such a never would always hold.
+func (v *Vocabulary) CheckSuspicions(goal string) error {
+	for _, s := range (ijon.Run{}).Suspicions() {
+		if isAsked := s.Goal == goal || goal == "" && !s.Rare && !s.Observe; !isAsked && !s.Never {
+			continue
+		}
+		for _, stage := range s.Stages {
+			for _, place := range append([]ijon.Stage{stage}, stage.Unless...) {
+				if why := v.lacks(&place); why != "" {
+					return fmt.Errorf("a suspicion: %s: seq %s: %s: %s", s.Pos, s.Name, place.Text, why)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// lacks says what a stage names in vain, or returns "".
+func (v *Vocabulary) lacks(s *ijon.Stage) string {
+	switch isRequest := s.Place == ijon.PlaceRequest || s.Place == ijon.PlaceAnswer; {
+	case namesOther(s.Where, ijon.TermNode, v.Nodes):
+		return fmt.Sprintf("the %s has no such %s (%s)", v.Whole, v.Member, Listed("write one of", ordered.Distinct(v.Nodes)))
+	case !isRequest || v.HasWorkloads:
+	case len(v.Operations) == 0:
+		return fmt.Sprintf("the %s has no operation, move or workload, and so no requests (name an annotation instead)", v.Whole)
+	case namesOther(s.Parts, ijon.TermValue, v.Operations):
+		return fmt.Sprintf("the %s has no such operation (%s)", v.Whole, Listed("write one of", ordered.Distinct(v.Operations)))
+	}
+	return ""
+}
+
+// namesOther reports whether a condition demands that the node or the first value of a passage is a text that is not
+// among some names.
+func namesOther(conditions []ijon.Part, operand ijon.TermOp, names []string) bool {
+	return slices.ContainsFunc(conditions, func(p ijon.Part) bool {
+		isLiteral := p.Op == ijon.TermEqual && p.Args[0].Op == operand && p.Args[0].N == 0 && p.Args[1].Op == ijon.TermConst
+		return isLiteral && !slices.ContainsFunc(names, func(name string) bool { return ijon.TextValue(name) == p.Args[1].N })
+	})
+}
