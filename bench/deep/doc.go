@@ -45,6 +45,12 @@
 // The script testdata/afl/get-5.02c.sh gets that AFL++. The flag -cpu scales all limits. A speedup counts the base
 // only up to the arm's limit.
 //
+// # The figure suspicions
+//
+// The arm suspicion has suspicions/LIBRARY.ijon in place of the annotations, and seeks the goal that is named after the
+// bug. The head of that file says what its author knew. The search was tuned on all of these bugs, with other seeds. An
+// arm such as suspicion-without-restarts leaves out a part of the search; see wire.NodesMechanisms.
+//
 // # The figure liars
 //
 // The directory liars has the rules for harnesses with a faulty node. These copies keep the annotations of their

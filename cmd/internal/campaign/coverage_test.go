@@ -156,7 +156,7 @@ func TestGoalsThatNothingHas(t *testing.T) {
 	c, _ := covering(t, "")
 	c.Goal = "speling"
 	_, err := Run(context.Background(), c)
-	if err == nil || err.Error() != "goal speling: no annotation has it (there are spelling)" {
+	if err == nil || err.Error() != "goal speling: no annotation has it (did you mean spelling? there are spelling)" {
 		t.Error(err)
 	}
 	c.Goal = "spelling"

@@ -109,6 +109,7 @@ func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.
 	ijon.Enable()
 	r := newRunner(call, e, shared)
 	shareBins(r)
+	defer ijon.Run{}.OnBin(nil) // before the shared memory goes
 	if e.Executor == nil {
 		r.mutate(config.Mutant)
 		r.known.start()

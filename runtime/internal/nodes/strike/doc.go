@@ -63,6 +63,10 @@
 //     same call has queued. Stalling at the visit reaches such bugs more often, but has not been shown to find them sooner.
 //   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
 //     shown to find bugs sooner.
+//   - In a climb, restarts, edits and repetitions gain most on the figure suspicions of bench. Learning and margins
+//     gain nothing there. They are for a stage that needs several settings, and for a quantity that builds up.
+//   - Favoring the settings with which a suspicion has seldom held finds bugs no sooner, nor do longer runs after the
+//     last stage. A further stage that names the harm does.
 //   - The search does not count pairs of states, prefer the leader's visits, act when nothing is visited, or end a run
 //     that finds nothing new, because none of that finds bugs sooner. Nor does it return to new combinations of the
 //     states of all nodes or to rare edges, reuse the settings of runs with rare states, or try a state's actions in turn.
