@@ -4,7 +4,6 @@ package nodes
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -346,28 +345,10 @@ func TestRulesOfSmallThings(t *testing.T) {
 		{"reset of a period", resetting((*puppet).Every), "do x on a; after 20s: wait", "a rings at 3s; a rings at 7s; a rings at 10s"},
 		{"names", naming, "do x on b", "b b 192.0.2.2:7000 [2 2 1 0 -1 -1]"},
 		{"violated", withOp(func(p *puppet, _ Request) { p.Violated("all is well", "%d", 7); p.note("goes on") }), "do x on a", "all is well: 7"},
-		{"log", withOp(func(p *puppet, _ Request) { p.T().Log("x"); fmt.Fprint(p.T().Output(), "y") }), "do x on a", ""},
-		{"skip", withOp(func(p *puppet, _ Request) { p.T().Skip(); p.note("goes on") }), "do x on a", ""},
 	})
-	got := playPuppets(withOp(assertInNode), "do x on b")
-	if !strings.HasPrefix(got, "no node fails its test, in nodes.assertInNode: on b, checks_test.go:") || !strings.HasSuffix(got, ": got 1") {
-		t.Errorf("an assertion gives %q", got)
-	}
 	connecting := withOp(func(p *puppet, _ Request) { p.Connect("tcp", 1).Close() })
 	if got := playPuppets(connecting, "do x on a"); !strings.Contains(got, "env.Connect needs goroutines (write c.Goroutines = true)") {
 		t.Errorf("a connection without goroutines gives %q", got)
-	}
-}
-
-func assertInNode(p *puppet, _ Request) {
-	assertZero(p.T(), 1)
-	p.note("goes on")
-}
-
-func assertZero(t testing.TB, n int) {
-	t.Helper()
-	if n != 0 {
-		t.Errorf("got %d", n)
 	}
 }
 

@@ -16,6 +16,7 @@ type Env[M any] struct {
 	Nodes int
 
 	process *environment.Process
+	t       *nodeT // nil until T is called
 }
 
 // Send sends a deep copy of m. A message of a node to itself takes time too, but suffers no fault of the network.

@@ -8,7 +8,6 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // This file ends a run in the middle of a node's work. A panic would not do: the library may recover from it, or block
@@ -59,23 +58,6 @@ func (p *Process) Violated(check, detail string) {
 		p.Refuse("Violated without the name of a check (write, for example: \"no event comes twice\")")
 	}
 	p.fail(check, "", "%s", detail)
-}
-
-// FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion. Even a known
-// failure ends the run, because FailNow must not return.
-func (p *Process) FailTest(function, detail string) {
-	if p.isJudged() {
-		p.machine.w.failFatally(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
-		p.tryHalt()
-	}
-}
-
-// Skip ends the run without a verdict.
-func (p *Process) Skip() {
-	if p.mayAct() {
-		p.machine.w.endWithoutVerdict("a node had skipped its test")
-		p.tryHalt()
-	}
 }
 
 // halt ends the calling goroutine and its node, in a run that is over.

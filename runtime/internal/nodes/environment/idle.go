@@ -86,11 +86,14 @@ func (w *World) waitLong(d time.Duration) {
 	}
 }
 
-// stopNodes stops one node after the other, each while the later ones still run, and waits until its goroutines have ended.
+// stopNodes stops one node after the other, each while the later ones still run. It calls the function of c.Stops, ends
+// the node's test, and waits for both. With c.Stops it also waits until the node's goroutines have ended.
 func (w *World) stopNodes() {
+	stop := w.spec.Stop
+	w.started = w.started && stop != nil // other harnesses do not expect c.Always to miss a node
 	for id := range w.machines {
 		m := &w.machines[id]
-		if w.spec.Stop == nil || w.over || m.node == nil || m.isFaulty {
+		if w.over || m.node == nil || m.isFaulty || stop == nil && !m.process.test.needsEnd() {
 			continue
 		}
 		w.Tally.Waived = cmp.Or(w.Tally.Waived, stopping) // its peers may give up
@@ -100,15 +103,27 @@ func (w *World) stopNodes() {
 		p.isStopped = true
 		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id != 0 }) // those of the kernel stay
 		m.trace("is stopped")
-		m.run(task{kind: firing, timer: func() { w.spec.Stop(node) }})
-		s := stall{check: checkStopped, part: id, why: func() string { return w.explainLeak(m) }}
-		for poll := 0; !w.over && !p.ended && w.Scheduler.Goroutines(id) > 0 && !w.hasPassed(checkStopped, id); poll++ {
+		hasReturned := false
+		m.run(task{kind: firing, timer: func() {
+			if stop != nil {
+				stop(node)
+			}
+			p.endTest()
+			hasReturned = true
+		}})
+		s := stall{check: checkTest, part: id, why: func() string { return "a cleanup of " + course.Name(id) + " has not returned" }}
+		isBusy := func() bool { return !hasReturned }
+		if stop != nil {
+			s = stall{check: checkStopped, part: id, why: func() string { return w.explainLeak(m) }}
+			isBusy = func() bool { return w.Scheduler.Goroutines(id) > 0 }
+		}
+		for poll := 0; !w.over && !p.ended && isBusy() && !w.hasPassed(s.check, id); poll++ {
 			if w.giveUpIfDue(poll, s) {
 				return
 			}
 			w.wait(w.spec.Timeout / pollsPerTimeout)
 		}
-		w.Tally.Settled = true
+		w.Tally.Settled = w.Tally.Settled || stop != nil
 	}
 	if w.Tally.Waived == stopping {
 		w.Tally.Waived = ""

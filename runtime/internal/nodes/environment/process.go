@@ -23,6 +23,7 @@ type Process struct {
 	coroutine *coroutine             // that is in the middle of its task, or nil
 	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
 	samples   [8]sample              // the latest of each covergroup; groups beyond these share the places
+	test      test
 
 	hasSockets bool                                     // it uses connections or calls, which work before Start returns
 	host       *sockets.Host                            // or nil
@@ -159,6 +160,7 @@ func (m *machine) run(t task) {
 		p.work(t)
 	}
 	draw.SetInNode(false)
+	p.flushOutput()
 	w.event++
 	w.running = nil
 	w.noteEdges(m.id)

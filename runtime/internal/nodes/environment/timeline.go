@@ -111,13 +111,6 @@ func (m *machine) record(kind wire.RecordKind, text string) {
 	m.w.record(wire.Record{Kind: kind, Machine: course.Name(m.id), Text: text})
 }
 
-// Log adds a line of the node's log to the timeline.
-func (p *Process) Log(line string) {
-	if !p.ended {
-		p.machine.record(wire.Printed, line)
-	}
-}
-
 // trace logs what a node does.
 func (m *machine) trace(action string) {
 	if ijon.Tracing() {
