@@ -176,6 +176,58 @@ func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
 	}
 }
 
+// WhileIsolated checks that a condition comes true in time on a node that hears from no other node:
+//
+//	c.WhileIsolated("a leader steps down", 3*time.Second, (*node).isFollower)
+//
+// The run fails if the condition stays false for longer than within, while nothing arrives. The time begins again when
+// the node itself has a fault: it is down, paused or held, a callback or its disk fails or is slow, or its clock drifts.
+func (c *Cluster[N, M]) WhileIsolated(name string, within time.Duration, holds func(n N) bool) {
+	c.addSilence("WhileIsolated", holds != nil, environment.SilenceCheck{
+		Name: name, Within: within, Holds: func(n any, _ int) bool { return holds(n.(N)) },
+	})
+}
+
+// WhileSilent is like [Cluster.WhileIsolated] for each single peer from which a node hears nothing, as for a failure
+// detector. A peer is also silent if it has nothing to send, or if only other nodes hear from it.
+func (c *Cluster[N, M]) WhileSilent(name string, within time.Duration, holds func(n N, peer int) bool) {
+	c.addSilence("WhileSilent", holds != nil, environment.SilenceCheck{
+		Name: name, Within: within, EachPeer: true, Holds: func(n any, peer int) bool { return holds(n.(N), peer) },
+	})
+}
+
+func (c *Cluster[N, M]) addSilence(method string, hasFunction bool, check environment.SilenceCheck) {
+	if !c.mayDeclare(method) {
+		return
+	}
+	if check.Name == "" || !hasFunction || check.Within < time.Millisecond {
+		c.refuse("c.%s(%q, %v, ...) (give the check a name, a time from 1ms on, and a function)", method, check.Name, check.Within)
+	}
+	c.spec.Silences = append(c.spec.Silences, check)
+}
+
+// Accepts checks that a healthy node does not call [Env.Reject] for an operation, even if a retry would succeed:
+//
+//	c.Accepts("write", 5*time.Second, (*node).isLeader)
+//
+// The nodes are healthy if they have run without any fault for the given time before the request, and until its
+// rejection. They never are with liars, or after [Drift], [Env.GaveUp] or [Env.Excuse]. Should is asked when the request
+// comes, and may be nil if every node has to accept it. Let it return false while another operation justifies a rejection.
+func (c *Cluster[N, M]) Accepts(op string, after time.Duration, should func(n N) bool) {
+	if !c.mayDeclare("Accepts") {
+		return
+	}
+	check := environment.AcceptCheck{Op: c.opNamed(op), After: after}
+	isRepeated := slices.ContainsFunc(c.spec.Accepts, func(other environment.AcceptCheck) bool { return other.Op == check.Op })
+	if isRepeated || after < time.Millisecond || after > maxTimeout {
+		c.refuse("c.Accepts(%q, %v, ...) (call it once for an operation, with a time from 1ms to %v)", op, after, maxTimeout)
+	}
+	if should != nil {
+		check.Should = func(n any) bool { return should(n.(N)) }
+	}
+	c.spec.Accepts = append(c.spec.Accepts, check)
+}
+
 func (c *Cluster[N, M]) check(name string, holds func([]N) error) environment.Check {
 	if name == "" || holds == nil {
 		c.refuse("check %q (give each check a name and a function)", name)

@@ -196,6 +196,11 @@ func (c *Cluster[N, M]) validate() {
 	case c.LongestFault < time.Millisecond || c.LongestFault > longestFault:
 		c.refuse("c.LongestFault is %v (write a duration from 1ms to %v)", c.LongestFault, longestFault)
 	}
+	for _, s := range c.spec.Silences {
+		if s.Within >= c.LongestFault {
+			c.refuse("the check %q waits for %v, but a fault lasts at most %v (raise c.LongestFault)", s.Name, s.Within, c.LongestFault)
+		}
+	}
 }
 
 func (c *Cluster[N, M]) finishSpec() {

@@ -77,6 +77,11 @@
 // a Write may fail. A Read may fail then only if the peer has left data of this end unread, which resets a TCP
 // connection too. For a stream that may lose or reorder data, call [Stream.AllowLoss].
 //
+// [Env.HangUp] is judged in a mild run, or if there has been no fault since four timeouts before it. A reader that is
+// slow for up to a timeout is no fault. Nothing is demanded if the close returns an error, or once the peer gets a TCP
+// reset or hangs up too. Nor is it of a stream that is broken, that the peer has closed, or that this end has closed
+// with unread data.
+//
 // # Liars
 //
 // An error of [Cluster.Encode] means that the wire cannot carry the message. After an error of [Cluster.Decode],

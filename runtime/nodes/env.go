@@ -131,7 +131,7 @@ func (e *Env[M]) Mild() bool { return e.process.IsMild() }
 // that is a failure. After more faults it is like [Env.Excuse].
 func (e *Env[M]) GaveUp(err error) { e.process.GaveUp(err) }
 
-// Excuse says that the nodes no longer work together, for example because an operation has closed their session.
+// Excuse says that the nodes no longer work together, for example because an operation has aborted their session.
 // From then on they may give up, and of the checks of the recovery only [Cluster.Returns] and [Cluster.Stops] remain.
 // The account counts such runs by their reason, so that should be a constant.
 func (e *Env[M]) Excuse(reason string) { e.process.Excuse(reason) }

@@ -28,6 +28,17 @@ func (e *Env[M]) Stream(peer int, key any, raw io.ReadWriteCloser) *Stream {
 	return &Stream{raw: raw, end: e.process.Stream(peer, key), turn: make(chan struct{}, 1)}
 }
 
+// HangUp calls a function that closes this node's session with a peer on purpose, and returns its error:
+//
+//	env.HangUp(peer, session.Close, io.EOF)
+//
+// On each [Stream] that it has, the peer still has to read what Writes have counted so far. Then it has to get EOF if
+// the stream was closed, and otherwise one of the given errors, or any error if none is given. For all other checks it
+// is like [Env.Excuse], which suits a library that promises nothing at a close. The package's comment has the exceptions.
+func (e *Env[M]) HangUp(peer int, closeSession func() error, ends ...error) error {
+	return e.process.HangUp(peer, closeSession, ends)
+}
+
 // AllowLoss says that the stream may lose or reorder data. Its reader still has to get EOF.
 func (s *Stream) AllowLoss() { s.end.AllowLoss() }
 

@@ -72,6 +72,8 @@ type Check struct {
 	Final bool   `json:",omitempty"` // it is made after the faults
 	Runs  uint64 `json:",omitempty"` // in which a final check, or any check of nodes, was made
 
+	Occasional bool `json:",omitempty"` // it applies only in some runs, such as those with a long fault
+
 	// Answered has, for each server, the runs in which that has sent data to the clients during the check.
 	Answered map[string]uint64 `json:",omitempty"`
 }

@@ -68,6 +68,8 @@ var badNews = map[string]string{
 	"every member starts again":           "a member never starts again",
 	"every server starts again":           "a server never starts again",
 	"a stream delivers what was written":  "a stream does not deliver what was written",
+	"a close delivers what was written":   "a stream ends wrongly after a close",
+	"a healthy node accepts requests":     "a healthy node rejects a request",
 	"slots are decided in order and once": "a slot is decided out of order",
 	"only proposed values are decided":    "a value is decided that nobody has proposed",
 	"an idle cluster goes quiet":          "an idle cluster keeps sending",

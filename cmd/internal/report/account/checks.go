@@ -14,12 +14,14 @@ import (
 
 // checks names the checks, and the machines that each has read.
 func (s *search) checks() {
-	var reading, others []string
+	var reading, occasional, others []string
 	for _, c := range s.account.Checks {
 		switch name, read := strconv.Quote(c.Name), s.readBy(c); {
 		case c.Name == wire.DecidedCheck: // it only concludes the other checks of its workload
 		case len(read) > 0:
 			reading = append(reading, name+" reads "+strings.Join(read, " "))
+		case c.Occasional:
+			occasional = append(occasional, name+" in "+plural.Of(c.Runs, "run"))
 		case c.Final && c.Runs == 0:
 			others = append(others, name+" never ran")
 		default:
@@ -42,6 +44,7 @@ func (s *search) checks() {
 		s.say("checks", "none declared: a run fails on "+s.builtIn(), 0)
 	}
 	s.list(row{Label: "checks", Lead: lead, Items: all, Sep: "; "}, 0, 1, 3)
+	s.list(row{Label: "checks", Lead: "applied: ", Items: occasional, Sep: "; "}, 0, 1, 2)
 	s.list(row{Label: "checks", Lead: "never evaluated: ", Items: s.tested.Vacuous}, 2)
 }
 

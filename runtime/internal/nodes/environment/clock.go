@@ -222,6 +222,9 @@ func (w *World) advance(nodes course.Set, d time.Duration) {
 	if ijon.Tracing() {
 		w.traceAdvance(nodes, d)
 	}
+	for id := range nodes.Each {
+		w.machines[id].endSilences(w.all()) // nothing looks at their conditions meanwhile
+	}
 	for d > 0 && !w.over {
 		passed := min(d, w.untilTimer(nodes))
 		w.tick(nodes, passed)
@@ -248,6 +251,8 @@ func (w *World) wait(d time.Duration) {
 		n.clock += passed
 		w.passSeries(passed)
 		w.passMildness(passed)
+		w.passHealth(passed)
+		w.passSilences(passed)
 		reachedDelivery := passed > 0 && n.clock%latency == 0
 		if reachedDelivery {
 			const allMessages = true

@@ -96,6 +96,7 @@ func (w *World) resetStreams(s course.Step) (acted bool) {
 			for _, ends := range [...][2]int{{from, to}, {to, from}} {
 				if h := w.hostOf(ends[0]); h != nil && h.Reset(ends[1]) {
 					w.machines[ends[0]].traceName("loses its connections to ", course.Name(ends[1]))
+					w.forgiveDebts(ends[1], ends[0])
 					acted = true
 				}
 			}

@@ -35,6 +35,7 @@ type flow struct {
 	timedOut   bool // a Write has
 	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
 	isClosed   bool // by its writer
+	hasSentEOF bool // that Close has returned without an error
 	isLeft     bool // its writer has closed both directions
 	isRefused  bool // it had data for a reader that had closed both directions, which may reset the stream as in TCP
 	readFailed bool // the reader had an error other than a timeout
@@ -43,6 +44,8 @@ type flow struct {
 	isBroken   bool // the reader has closed its end, or an end had an error, so the rest need not arrive
 
 	hasUncounted bool // it is lossy and has had data, so nobody knows whether its reader has all that is to come
+
+	debt *debt // nil unless its writer has hung up
 }
 
 // A StreamEnd is what one node does with a stream.
@@ -56,12 +59,8 @@ type StreamEnd struct {
 // Stream returns the node's end of a stream with a peer. The key tells the streams of two nodes apart.
 func (p *Process) Stream(peer int, key any) StreamEnd {
 	w := p.machine.w
-	p.allowBlocking("env.Stream")
 	s := StreamEnd{p: p, in: new(flow), out: new(flow)}
-	if peer < 0 || peer >= len(w.machines) || peer == p.ID() {
-		p.Refuse("Stream with node %d (write another node, from 0 to %d)", peer, len(w.machines)-1)
-	}
-	if w.over || !p.mayAct() {
+	if !p.allowPeer("env.Stream", peer) || w.over || !p.mayAct() {
 		return s
 	}
 	w.AsksMild = true
@@ -75,6 +74,17 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 	s.in.reader = p
 	s.out.writer = p
 	return s
+}
+
+// allowPeer is allowBlocking for a method that takes another node. It reports whether the peer is one.
+func (p *Process) allowPeer(method string, peer int) bool {
+	p.allowBlocking(method)
+	nodes := len(p.machine.w.machines)
+	isPeer := 0 <= peer && peer < nodes && peer != p.ID()
+	if !isPeer {
+		p.Refuse("%s with node %d (write another node, from 0 to %d)", method, peer, nodes-1)
+	}
+	return isPeer
 }
 
 // flow returns a direction of a stream, which it adds if necessary.
@@ -132,6 +142,7 @@ func (s StreamEnd) Read(r io.Reader, b []byte) (int, error) {
 	s.compare(f)
 	if err == io.EOF && f.isClosed {
 		f.sawEOF = true // checkFlows knows whether it was early for a reason
+		s.p.machine.w.settle(f, err)
 	} else {
 		s.noteError(f, "read", err)
 	}
@@ -144,7 +155,7 @@ func (s StreamEnd) Drain(r io.Reader) error {
 	const mostTimeouts = 10
 	buffer := make([]byte, 64<<10)
 	for timeouts := 0; ; {
-		s.p.MayStall("reader")
+		s.p.MayStall(slowReader)
 		began := time.Now()
 		n, err := s.Read(r, buffer)
 		if n > 0 || time.Since(began) >= time.Millisecond {
@@ -200,6 +211,7 @@ func (s StreamEnd) endOutput(end func() error) error {
 	f.isBroken = f.isBroken || f.writing != nil // that Write may fail, or be cut short
 	f.isClosed = true
 	err := end()
+	f.hasSentEOF = err == nil
 	if err == nil || f.sawEOF {
 		return err
 	}
@@ -230,9 +242,13 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	if !s.explainsError(f) {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
-	f.isDamaged = f.isDamaged || f == s.out
-	f.readFailed = f.readFailed || f == s.in
-	s.in.isBroken = s.in.isBroken || f == s.in
+	if f == s.in {
+		f.readFailed = true
+		f.isBroken = true
+		s.p.machine.w.settle(f, err)
+	} else {
+		f.isDamaged = true
+	}
 	// After this end's Close, an error does not take back what was written before.
 	s.out.isBroken = s.out.isBroken || !s.out.isClosed
 }

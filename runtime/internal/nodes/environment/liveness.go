@@ -81,6 +81,9 @@ func (w *World) checkWork(members course.Set) stall {
 // returns the first check that does not hold, or the zero stall, and whether the checks had anything to judge.
 func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 	if w.Tally.Waived != "" {
+		if s := w.checkDebts(); !s.isNone() {
+			return s, false
+		}
 		return w.checkReturns(), false
 	}
 	if w.spec.State != nil && members.Len() > 1 && !w.hasPassed(checkConverged, 0) {

@@ -76,7 +76,7 @@ func (m *machine) start() bool {
 	if m.process != nil {
 		return false
 	}
-	m.process = &Process{machine: m}
+	m.process = &Process{machine: m, silences: m.newSilences()}
 	m.w.noteLasted(m.stoppedAt)
 	m.restarts = false
 	m.hasExited = false

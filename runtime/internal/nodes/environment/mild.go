@@ -29,8 +29,14 @@ type mildness struct {
 
 // weighFault is called before a step acts.
 func (w *World) weighFault(s *course.Step) {
+	if !s.Verb.Disturbs() {
+		return
+	}
+	if !(trouble{Step: *s}).slowsReader() {
+		w.health.faultAt = w.network.clock
+	}
 	m := &w.mildness
-	if m.isOver || !s.Verb.Disturbs() {
+	if m.isOver {
 		return
 	}
 	fault := s.Needs(w.spec.Nodes)

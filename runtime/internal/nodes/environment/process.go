@@ -24,6 +24,7 @@ type Process struct {
 	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
 	samples   [8]sample              // the latest of each covergroup; groups beyond these share the places
 	test      test
+	silences  []silence
 
 	hasSockets bool                                     // it uses connections or calls, which work before Start returns
 	host       *sockets.Host                            // or nil

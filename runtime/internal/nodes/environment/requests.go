@@ -4,6 +4,7 @@ package environment
 
 import (
 	"cmp"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
@@ -49,6 +50,9 @@ type request struct {
 	outcome outcome
 	access  access
 
+	madeAt time.Duration // on the network's clock
+	due    *AcceptCheck  // by which the node has to accept it, or nil
+
 	achievement *Achievement // the ledger's entry for the step that has made the request, or nil
 	hasActed    bool         // the node has done something when it got the request
 }
@@ -85,7 +89,10 @@ func (w *World) request(m *machine, op, args int) bool {
 		return false
 	}
 	c := &w.clients
-	c.requests = append(c.requests, request{op: op, node: m.id, callee: m.process, server: m.process, before: c.newest, achievement: w.achievement()})
+	c.requests = append(c.requests, request{
+		op: op, node: m.id, callee: m.process, server: m.process, before: c.newest, achievement: w.achievement(),
+		madeAt: w.network.clock, due: m.dueCheck(op),
+	})
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
 	if w.spec.OnlyProposed {
@@ -174,6 +181,7 @@ func (p *Process) Reject(id uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("rejects %s", w.requestName(id))
 	}
+	p.checkRejection(id, r)
 }
 
 // responses returns the nodes whose requests for an operation were answered, and the nodes whose requests were

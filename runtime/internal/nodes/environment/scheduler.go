@@ -120,6 +120,14 @@ func (w *World) scheduleChecks() {
 	if f := s.Quorum; f != nil {
 		s.Quorum = func(n any, ids []int) bool { return ask(w, "c.Quorum", func() bool { return f(n, ids) }) }
 	}
+	for i, c := range s.Silences {
+		s.Silences[i].Holds = func(n any, peer int) bool { return ask(w, c.Name, func() bool { return c.Holds(n, peer) }) }
+	}
+	for i, c := range s.Accepts {
+		if c.Should != nil {
+			s.Accepts[i].Should = func(n any) bool { return ask(w, "c.Accepts", func() bool { return c.Should(n) }) }
+		}
+	}
 	for _, checks := range [...][]Check{s.Always, s.Finally} {
 		for i, c := range checks {
 			checks[i].Holds = func(up []any) error { return ask(w, c.Name, func() error { return c.Holds(up) }) }

@@ -85,14 +85,18 @@ func (w *World) endSeries() {
 }
 
 // isDisturbed reports whether any fault is in force.
-func (w *World) isDisturbed() bool {
+func (w *World) isDisturbed() bool { return len(w.troubles) > 0 || w.hasFaultBeyondReaders() }
+
+// hasFaultBeyondReaders is like isDisturbed, but ignores the stalls of [slowReader].
+func (w *World) hasFaultBeyondReaders() bool {
 	n := &w.network
-	if len(w.troubles) > 0 || len(n.filters) > 0 || n.postponed.InFlight() > 0 {
+	hasTrouble := slices.ContainsFunc(w.troubles, func(t trouble) bool { return !t.slowsReader() })
+	if hasTrouble || len(n.filters) > 0 || n.postponed.InFlight() > 0 {
 		return true
 	}
 	for id := range w.machines {
 		m := &w.machines[id]
-		isDelayed := slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSleep })
+		isDelayed := slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSleep && h.callback != slowReader })
 		if !m.runs() || isDelayed || m.crashAwaitsCall() || n.held[id] != 0 {
 			return true
 		}

@@ -43,6 +43,9 @@ type Spec struct {
 	Always  []Check
 	Finally []Check
 
+	Silences []SilenceCheck
+	Accepts  []AcceptCheck
+
 	Returning    []int // the operations whose calls have to return
 	Returns      bool  // so does Start
 	InOrder      bool
@@ -94,6 +97,8 @@ const (
 	checkConverged = wire.ConvergedCheck
 	checkReturned  = "every call returns"
 	checkStream    = "a stream delivers what was written"
+	checkHungUp    = "a close delivers what was written"
+	checkAccepted  = "a healthy node accepts requests"
 	checkInOrder   = "slots are decided in order and once"
 	checkProposed  = "only proposed values are decided"
 	checkQuiet     = "an idle cluster goes quiet"

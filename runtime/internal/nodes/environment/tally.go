@@ -34,6 +34,8 @@ type Tally struct {
 	Checks   []string          // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
 	Hash     uint64            // a hash of which node has done what, and when
 
+	Occasions []Occasion
+
 	PowerCuts int // the crashes among Faults[course.Kill] that a scenario calls "powercut"
 
 	LongestFault time.Duration // for which a node has been down or paused, or a link cut
@@ -59,6 +61,12 @@ type Tally struct {
 type Arrival struct {
 	Event, Node int           // the index of the trigger's step, and the node that has made the visit
 	At          time.Duration // the time on the network's clock
+}
+
+// An Occasion says whether a run has come to a check that applies only in some runs, such as those with a long fault.
+type Occasion struct {
+	Check   string
+	HasCome bool
 }
 
 // An OpTally counts the requests of an operation.
@@ -94,6 +102,9 @@ func (w *World) Unchecked(isExpected func(check string) bool) []string {
 	names := w.spec.AppendRecoveryChecks(nil)
 	if len(w.flows) > 0 {
 		names = append(names, checkStream)
+	}
+	if len(w.flows) > 0 && !slices.Contains(w.Tally.Occasions, Occasion{checkHungUp, true}) {
+		names = append(names, checkHungUp)
 	}
 	switch {
 	case w.Tally.NoVerdict != "":
@@ -134,6 +145,8 @@ func (t *Tally) reset(ops int) {
 		Checks: t.Checks[:0],
 		Hash:   1,
 
+		Occasions: t.Occasions[:0],
+
 		Refused:  t.Refused[:0],
 		Lies:     t.Lies[:0],
 		Accepted: t.Accepted[:0],
@@ -150,6 +163,16 @@ func (t *Tally) noteCheck(check, state string) {
 		}
 	}
 	t.Checks = append(t.Checks, ijon.ViolationKey(check, state))
+}
+
+// noteOccasion notes that the harness has a check, and perhaps that it has applied.
+func (t *Tally) noteOccasion(check string, hasCome bool) {
+	i := slices.IndexFunc(t.Occasions, func(o Occasion) bool { return o.Check == check })
+	if i < 0 {
+		t.Occasions = append(t.Occasions, Occasion{check, hasCome})
+	} else if hasCome {
+		t.Occasions[i].HasCome = true
+	}
 }
 
 // noteTask counts a task, and adds it to the hash. The node, the sender and the kind take four bits each.

@@ -88,6 +88,7 @@ type World struct {
 	deeds    uint64 // counts what nodes send, write, sync and decide, and the changes of their states
 	series   series
 	mildness mildness
+	health   health
 	pace     course.Pace
 	work     timesheet
 	wereHeld course.Set // the nodes that may be in the middle of work; see isMidWork
@@ -270,6 +271,13 @@ func (w *World) reset() {
 	w.work = timesheet{}
 	w.series = series{}
 	w.mildness = mildness{isOver: w.spec.Faulty != 0}
+	w.health = health{faultAt: -never}
+	for _, c := range w.spec.Silences {
+		w.Tally.noteOccasion(c.Name, false)
+	}
+	if len(w.spec.Accepts) > 0 {
+		w.Tally.noteOccasion(checkAccepted, false)
+	}
 	w.liars.reset()
 	w.flows = nil
 	w.recovery.traffic = nil

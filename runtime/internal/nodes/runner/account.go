@@ -132,6 +132,13 @@ func (r *Runner) countChecks(v *sim.Violation) {
 	for _, name := range r.world.Tally.Checks {
 		r.account.Check(name).Runs++
 	}
+	for _, o := range r.world.Tally.Occasions {
+		check := r.account.Check(o.Check)
+		check.Occasional = true
+		if o.HasCome || v != nil && v.Oracle == o.Check {
+			check.Runs++
+		}
+	}
 	leftOut := r.world.Unchecked(func(string) bool { return true })
 	var buffer [16]string // saves an allocation in each run
 	for _, name := range r.world.Spec().AppendChecks(buffer[:0]) {

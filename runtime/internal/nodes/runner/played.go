@@ -78,6 +78,9 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Tasks = tally.Tasks
 	p.Stages = stagesOf(r.latest.scenario.Stages.Suspicion)
 	p.Checks = append(p.Checks, tally.Checks...)
+	for _, o := range tally.Occasions {
+		p.Checks = append(p.Checks, o.Check)
+	}
 	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
 	r.reportLimits(p)
 	r.world.Report(p)

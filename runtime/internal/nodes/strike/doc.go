@@ -36,7 +36,8 @@
 //
 // # Long faults and rejected calls
 //
-// About 8% of the search goes to runs with one long fault, and some waits follow the timers that the nodes set.
+// About 8% of the search goes to runs with one long fault, and some waits follow the timers that the nodes set. A check
+// of silent peers gets further faults that outlast it, and one of healthy nodes gets runs that end with a calm time.
 //
 // If a node rejects a call, the search learns in which states and after which messages it does so, and then calls
 // another node or waits. One call in ten ignores that knowledge, since a bug may lie in the rejection itself.

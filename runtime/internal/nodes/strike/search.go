@@ -29,7 +29,7 @@ type Search struct {
 	model     *model // the failing run that all runs have to resemble, or nil; see NewLike
 
 	points, callbacks placePool
-	outages           outageBudget
+	outages, silences outageBudget
 	acceptance        acceptance
 	excuses           excuses
 	lies              lieBook
@@ -197,7 +197,10 @@ func (s *Search) play() (*sim.Violation, error) {
 	hasOutage := s.run.outage.lasts > 0
 	v, err := s.world.Lead(&s.Course, s)
 	hasPassed = v == nil
-	s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
+	s.silences.noteCost(s.run.outage.isForCheck, s.world.Tally.Tasks, s.world.Waited())
+	if !s.run.outage.isForCheck {
+		s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
+	}
 	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
 	s.learnExcuses()
@@ -234,6 +237,7 @@ func (s *Search) begin() error {
 	s.setCourse(&c)
 	s.run.length = s.drawLength()
 	s.planOutage(&spec.Setup)
+	s.planSilence(spec)
 	if s.model != nil { // its settings may differ from those of the header
 		if spec, err = s.world.SpecWith(c.Settings); err != nil {
 			return err
@@ -308,6 +312,7 @@ func (s *Search) Next() {
 	}
 	if s.isLongEnough() {
 		c.Steps = append(c.Steps, course.Step{Verb: course.Heal}) // or else the recovery would wait for the faults to end
+		c.Steps = s.appendCalm(c.Steps)
 		s.run.ended = true
 		return
 	}

@@ -87,6 +87,8 @@ const (
 const (
 	timerShare      = 0.1  // the chance that a wait or a fault takes its duration from a timer
 	outageShare     = 0.08 // the tasks of runs with an outage, relative to those of the other runs
+	silenceShare    = 0.15 // the same for the outages that a check of silent peers needs
+	calmEndShare    = 0.3  // the share of runs that end with healthy nodes, if a check needs those
 	mostOutageCalls = 200
 )
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // This file draws times. Most are multiples of the protocol's timeout, and some come from the timers that nodes set.
@@ -75,6 +76,8 @@ type outage struct {
 	left  time.Duration // of lasts, once it has begun
 	calls int           // how many operations it has yet to call
 
+	isForCheck bool // see planSilence
+
 	steps, tasks int // of the run when it began
 }
 
@@ -101,9 +104,41 @@ func (s *Search) planOutage(setup *course.Setup) {
 	}
 	cost := b.tasks * float64(b.next) / float64(b.waited)
 	if b.spent+cost <= outageShare*b.tasks {
-		s.run.outage = outage{lasts: b.next, after: oneOf(s.random, 0, s.Intn(s.run.length/4+1), s.Intn(s.run.length+1))}
+		s.run.outage = outage{lasts: b.next, after: s.drawOnset()}
 		b.next = 0
 	}
+}
+
+// planSilence gives a new run an outage that outlasts a check of silent peers, if the usual faults seldom do. These
+// outages have a budget of their own.
+func (s *Search) planSilence(spec *environment.Spec) {
+	if len(spec.Silences) == 0 || s.model != nil || s.run.outage.lasts > 0 || s.silences.spent > silenceShare*s.silences.tasks {
+		return
+	}
+	within := oneOf(s.random, spec.Silences...).Within
+	if within > mostSpan*spec.Timeout/2 {
+		lasts := min(wholeMilliseconds(within+within/4+spec.Timeout), spec.LongestFault)
+		s.run.outage = outage{lasts: lasts, after: s.drawOnset(), isForCheck: true}
+	}
+}
+
+// drawOnset returns after how many tasks an outage begins.
+func (s *Search) drawOnset() int {
+	return oneOf(s.random, 0, s.Intn(s.run.length/4+1), s.Intn(s.run.length+1))
+}
+
+// appendCalm sometimes ends a run with the time that makes its nodes healthy, and then calls what they have to accept.
+func (s *Search) appendCalm(steps []course.Step) []course.Step {
+	spec := s.world.Spec()
+	if len(spec.Accepts) == 0 || !s.chance(calmEndShare) {
+		return steps
+	}
+	check := oneOf(s.random, spec.Accepts...)
+	b := s.newBuilder(steps, s.randomVictim())
+	b.add(course.Step{Verb: course.Start, Nodes: course.AllOf(spec.Nodes)})
+	b.steps = append(b.steps, course.Step{Verb: course.Wait, Time: wholeMilliseconds(check.After + spec.Timeout)})
+	b.add(course.Step{Verb: course.Do, Nodes: s.world.Callees(check.Op), Op: check.Op, Args: s.drawArgs(check.Op)})
+	return b.steps
 }
 
 // drawOutage returns how long an outage lasts. A protocol may compare times instead of setting a timer, so it is often
