@@ -2,9 +2,11 @@ package sctp
 
 import (
 	"encoding/binary"
+	"errors"
 	"iter"
 	"net"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/pion/sctp"
@@ -66,7 +68,21 @@ func (t tap) Write(packet []byte) (int, error) {
 			t.count(t.ledger.messages[binary.BigEndian.Uint64(payload)])
 		}
 	}
-	return t.Conn.Write(packet)
+	n, err := t.Conn.Write(packet)
+	if errors.Is(err, syscall.ECONNREFUSED) {
+		return t.Conn.Write(packet)
+	}
+	return n, err
+}
+
+// Read hides a refusal, as Write does. The library ends its association at any error,
+// so on a connected UDP socket it does not survive a restart of its peer.
+func (t tap) Read(packet []byte) (int, error) {
+	for {
+		if n, err := t.Conn.Read(packet); !errors.Is(err, syscall.ECONNREFUSED) {
+			return n, err
+		}
+	}
 }
 
 // count checks that a node gives up on a message as its policy says.

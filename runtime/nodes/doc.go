@@ -62,13 +62,13 @@
 //
 // # Connections
 //
-//   - A datagram has up to 65,507 bytes. A socket keeps 256 that are unread, and drops the rest.
 //   - TCP sends a lost segment again after four latencies, and then at longer intervals of up to Timeout. In a
 //     quarter of the runs, each write arrives in two parts.
 //   - Write blocks while [Cluster.Window] bytes are unread. CloseWrite ends one direction, as for a *net.TCPConn.
 //   - A connection breaks at the fault [Reset], or if an end is closed with unread data or gets data afterwards.
-//   - A kill closes the node's connections. After a power cut, the peer gets a reset when it sends, or within 15 s.
-//   - A dial is refused if nothing listens, and waits up to 127 s for a node that is down or cut off.
+//     One call reports the reset. Then a Read gets EOF, and a Write EPIPE.
+//   - A kill closes the node's sockets, and its machine refuses what comes for them. After a power cut it is silent.
+//   - A dial is refused if nothing listens, and waits up to 127 s for a node that is silent or cut off.
 //   - The request and the response of a [Call] are deep copies, and are not sent again.
 //
 // For a [Stream], a timeout is no failure, and Drain goes on after it; see [Stream.TimeoutIs]. Any other error

@@ -41,8 +41,8 @@ func (e *Env[M]) Connect(network string, peer int) net.Conn {
 	return conn
 }
 
-// Listen is like [net.Listen] for "tcp". The host of an address is a node's name, its IP address, or empty for this
-// node. An address without a port has that of [Addr], so env.Listen("tcp", "") listens on env.Addr().
+// Listen is like [net.Listen] for "tcp". The host of an address is a node's name, an IP address, or empty for all
+// addresses of this node. Without a port it has that of [Addr], so env.Listen("tcp", "") listens on env.Addr().
 func (e *Env[M]) Listen(network, address string) (net.Listener, error) {
 	return e.process.Host("env.Listen").Listen(network, address)
 }

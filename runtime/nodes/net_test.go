@@ -9,7 +9,9 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -76,12 +78,17 @@ func playTalkers(t *testing.T, network, steps string) string {
 func TestConnectionsOfGoroutines(t *testing.T) {
 	needGoroutines(t)
 	const two, reset = "do read on b; do write text=x on a; do write text=y on a; ", "read: connection reset by peer"
+	const writeTwice, brokenPipe = "after 1s: do write on a; after 1s: do write on a", "write: broken pipe"
 	for _, c := range []struct{ network, steps, want string }{
 		{"udp", two + "lose a to b", "b y"},
 		{"udp", two + "duplicate a to b", "b x; b x; b y"},
 		{"udp", two + "reorder a to b", "b y; b x"},
 		{"udp", two + "lose every datagram from a to b", ""},
 		{"udp", two + "do close on b", "b use of closed network connection"},
+		{"udp", "do close on b; " + writeTwice + "; do write on a", "a wrote 0; a write: connection refused"},
+		{"udp", "kill b; do write on a; do read on a", "a read: connection refused"},
+		{"udp", "do close on b; lose every unreachable from b to a; " + writeTwice, ""},
+		{"udp", "powercut b; " + writeTwice, ""},
 		{"tcp", two + "lose a to b; after 200ms: do mark on b", "b marks; b xy"},
 		{"tcp", two + "duplicate a to b", "b x; b y"},
 		{"tcp", two + "reorder a to b", "b xy"},
@@ -89,6 +96,10 @@ func TestConnectionsOfGoroutines(t *testing.T) {
 		{"tcp", "do read on b; do write text=abcdefgh on a", "b abcd; b efgh"},
 		{"tcp", "do write text=abcdefgh on a", "a wrote 4; a i/o timeout"},
 		{"tcp", two + "after 1s: reset a to b; do write on a", "b x; b y; b " + reset + "; a wrote 0; a write: connection reset by peer"},
+		{"tcp", "reset a to b; do read on a; do read on a; do write on a", "a " + reset + "; a EOF; a wrote 0; a " + brokenPipe},
+		{"tcp", "do close on b; " + writeTwice, "a wrote 0; a " + brokenPipe},
+		{"tcp", "kill b; " + writeTwice, "a wrote 0; a " + brokenPipe},
+		{"tcp", "do close on b; lose every RST from b to a for 2s; " + writeTwice + "; after 3s: do mark on a; do write on a", "a marks; a wrote 0; a " + brokenPipe},
 		{"tcp", two + "kill a", "b x; b y; b EOF"},
 		{"tcp", "do read on b; powercut a; after 14s: do mark on b", "b marks; b " + reset},
 		{"tcp", "do read on b; powercut a for 0s; do write on b; after 1s: do mark on b", "b " + reset + "; b marks"},
@@ -169,11 +180,70 @@ func TestAddressesOfGoroutines(t *testing.T) {
 		{"name", dialing("b"), both, "b 192.0.2.1:32769; a 192.0.2.2:7000"},
 		{"lost SYN", dialing("192.0.2.2:7000"), "lose every SYN from a to b for 100ms; " + both, "b 192.0.2.1:32769; a 192.0.2.2:7000"},
 		{"refused", dialing("b:80"), both, "a dial tcp 192.0.2.2:80: connect: connection refused"},
-		{"timeout", dialing("b"), "partition a from b for 5s; " + both, "a dial tcp 192.0.2.2:7000: context deadline exceeded"},
-		{"unknown", dialing("example.com:80"), both, "a dial tcp: lookup example.com: no such node"},
-		{"in use", listening(":53"), "do x on a; do x on a", "a 192.0.2.1:53; a listen udp: bind: address already in use"},
-		{"not its own", listening("b:53"), "do x on a", "a listen udp: bind: cannot assign requested address"},
+		{"killed", dialing("b"), "kill b; do x on a; after 2s: wait", "a dial tcp 192.0.2.2:7000: connect: connection refused"},
+		{"without power", dialing("b"), "powercut b; do x on a; after 2s: wait", "a dial tcp 192.0.2.2:7000: i/o timeout"},
+		{"no such node", dialing("192.0.2.9:80"), both, "a dial tcp 192.0.2.9:80: connect: network is unreachable"},
+		{"timeout", dialing("b"), "partition a from b for 5s; " + both, "a dial tcp 192.0.2.2:7000: i/o timeout"},
+		{"unknown", dialing("example.com:80"), both, "a dial tcp: lookup example.com: no such host"},
+		{"in use", listening(":53"), "do x on a; do x on a", "a 192.0.2.1:53; a listen udp :53: bind: address already in use"},
+		{"not its own", listening("b:53"), "do x on a", "a listen udp 192.0.2.2:53: bind: cannot assign requested address"},
 	})
+}
+
+func TestLoopbackOfGoroutinesStaysLocal(t *testing.T) {
+	// b listens on its loopback address, and then each node tries that address and b's own.
+	trying := withGoroutines(t, func(p *puppet, _ Request) {
+		var server net.PacketConn
+		if p.ID == 1 {
+			must(p.Listen("tcp", "127.0.0.1:80"))
+			server = must(p.ListenPacket("udp", "127.0.0.1:80"))
+			go func() {
+				_, from, _ := server.ReadFrom(nil)
+				server.WriteTo(nil, from)
+				_, err := server.WriteTo(nil, net.UDPAddrFromAddrPort(Addr(0)))
+				p.note("%v", errors.Is(err, syscall.EINVAL))
+			}()
+		}
+		for _, address := range []string{"b:80", "127.0.0.1:80"} {
+			_, dialErr := p.Dial("tcp", address)
+			conn := must(p.Dial("udp", address))
+			conn.Write(nil)
+			_, readErr := conn.Read(make([]byte, 1))
+			p.note("%v", []bool{errors.Is(dialErr, syscall.ECONNREFUSED), errors.Is(readErr, syscall.ECONNREFUSED)})
+		}
+	})
+	const ofB = "b [true true]; b true; b [false false]"
+	testRules(t, []rule{
+		{"from another node", trying, "do x on b; after 1s: do x on a; after 1s: wait", ofB + "; a [true true]; a [true true]"},
+		{"in a partition", trying, "partition b from peers; lose everything from b to all; do x on b; after 1s: do mark on b", ofB + "; b marks"},
+	})
+}
+
+func TestGoroutinesAreRefusedBeforeTheFirstSocket(t *testing.T) {
+	needGoroutines(t)
+	var dialed, connected error
+	playOn(t, func(c *talkers) {
+		c.Nodes = 2
+		c.Goroutines = true
+		c.Start = func(env *Env[any]) *talker {
+			if env.ID == 1 {
+				time.Sleep(time.Minute)
+				return &talker{conn: env.Connect("udp", 0)}
+			}
+			ping := func(conn net.Conn) error {
+				conn.Write(nil)
+				conn.SetDeadline(time.Now().Add(time.Second))
+				_, err := conn.Read(make([]byte, 1))
+				return err
+			}
+			must(must(env.ListenPacket("udp", "")).WriteTo(nil, net.UDPAddrFromAddrPort(Addr(1)))) // it must not hold up the next
+			dialed, connected = ping(must(env.Dial("udp", "b"))), ping(env.Connect("udp", 1))
+			return new(talker)
+		}
+	}, "after 2m: wait")
+	if !errors.Is(dialed, syscall.ECONNREFUSED) || !errors.Is(connected, os.ErrDeadlineExceeded) {
+		t.Errorf("after Dial: %v; after Connect: %v", dialed, connected)
+	}
 }
 
 var (
@@ -332,6 +402,8 @@ func TestStreamsOfGoroutines(t *testing.T) {
 	const check, write = "a stream delivers what was written, ", "do write size=2 on a; "
 	for _, c := range []struct{ flaw, steps, want string }{
 		{"none", write + "do close on a", ""},
+		{"none", "do close on b; do write on a; after 1s: do finish on a", ""},
+		{"none", "stall reader on b for 10s; " + write + "after 1s: block a to b for 5s; " + write + "do close on a; reset a to b; do write on b", ""},
 		{"none", write + "do finish on a; after 1s: do write on b; " + write + "do finish on b", ""},
 		{"holds back", "do finish on b; " + write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
 		{"holds back", write + "do finish on a", check + "early EOF: "},

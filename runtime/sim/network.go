@@ -114,6 +114,14 @@ func (w *Network) find(a int, open bool) int {
 // Link returns the two ends of a link.
 func (w *Network) Link(link int) (from, to int) { return link / w.n, link % w.n }
 
+// First returns the first message of a link, which stays there, or nil.
+func (w *Network) First(from, to int) any {
+	if q := &w.queues[from*w.n+to]; q.len() > 0 {
+		return q.msgs[q.head]
+	}
+	return nil
+}
+
 // Take removes the first message of a link, to be delivered or dropped. It
 // returns nil if there is none.
 func (w *Network) Take(link int) any {

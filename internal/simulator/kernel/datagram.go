@@ -112,12 +112,6 @@ func (s *socket) receiveMail(p []byte, flags int, now instant) (r received, err 
 	return r, nil
 }
 
-// The most that a UDP datagram holds.
-const (
-	longestUDP4 = 65507
-	longestUDP6 = 65527
-)
-
 // maxSegments is into how many datagrams one call may be split: UDP_MAX_SEGMENTS of Linux.
 const maxSegments = 128
 
@@ -140,7 +134,7 @@ func (s *socket) sendUDP(p []byte, to Addr, segment int, now instant) (int, erro
 	switch {
 	case err != nil:
 		return 0, err
-	case len(p) > longestUDP6 || len(p) > longestUDP4 && to.IP.Is4():
+	case len(p) > longestDatagram(to.IP):
 		return 0, syscall.EMSGSIZE
 	case s.err != nil:
 		return 0, s.takeError(now)

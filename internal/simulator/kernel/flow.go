@@ -2,10 +2,7 @@
 
 package kernel
 
-import (
-	"cmp"
-	"syscall"
-)
+import "cmp"
 
 // A flow is one direction of a stream: what is written at one end can be read
 // at the other once it has arrived. Nothing moves the bytes: each knows the
@@ -126,19 +123,6 @@ func (f *flow) arriving(now instant) (at instant) {
 // finished reports whether a FIN has arrived, and no reset before it.
 func (f *flow) finished(now instant) bool {
 	return f.fin.passed(now) && (f.reset == 0 || f.fin <= f.reset)
-}
-
-// failure is the error of a connection that is broken, until a call has reported it.
-func (f *flow) failure(now instant) error {
-	switch {
-	case !f.reset.passed(now) || f.told:
-		return nil
-	case f.late:
-		return syscall.ETIMEDOUT
-	case f.finished(now):
-		return syscall.EPIPE
-	}
-	return syscall.ECONNRESET
 }
 
 // next is when the reader has something to notice.

@@ -26,11 +26,8 @@ func (a Addr) port(kind int) port {
 
 func (s *socket) port() port { return s.local.port(s.kind) }
 
-// The ports that Linux gives to sockets that ask for none.
-const (
-	firstEphemeral = 32768
-	ephemerals     = 60999 - firstEphemeral + 1
-)
+// ephemerals is how many ports Linux has for sockets that ask for none.
+const ephemerals = 60999 - firstEphemeral + 1
 
 // ephemeralPorts hands out ports in turn.
 type ephemeralPorts struct {
@@ -190,21 +187,11 @@ func (s *socket) collides(o *socket, a Addr) bool {
 	if a.IP == netip.IPv4Unspecified() && !o.ownIP && !o.v6only() { // even if connect has given it an IPv6 address
 		return true
 	}
-	for _, v4 := range []bool{true, false} {
-		if s.hears(a, v4) && o.hears(o.local, v4) {
-			return a.IP == o.local.IP || a.IP.IsUnspecified() || o.local.IP.IsUnspecified()
-		}
-	}
-	return false
+	return s.at(a.IP).overlaps(o.at(o.local.IP))
 }
 
-// hears reports whether s gets what comes by a version of IP when its address is a.
-func (s *socket) hears(a Addr, v4 bool) bool {
-	if a.IP.Is4() {
-		return v4
-	}
-	return !v4 || a.IP.IsUnspecified() && !s.v6only()
-}
+// at is the binding of s when it has an address.
+func (s *socket) at(ip netip.Addr) binding { return binding{ip, s.v6only()} }
 
 // release gives up the port of s.
 func (k *Kernel) release(s *socket) {
@@ -251,7 +238,7 @@ func (s *socket) match(a, from Addr) (score int) {
 		return 0
 	case s.local.IP == a.IP:
 		score = 5
-	case s.local.IP.IsUnspecified() && s.hears(s.local, a.IP.Is4()):
+	case s.at(s.local.IP).receives(a.IP):
 		score = 1
 	default:
 		return 0
@@ -287,41 +274,22 @@ func (s *socket) any() Addr {
 // route returns the addresses that a packet of s to an address has, but for the source port
 // if s is not bound, and the machine that gets it. That is nil if it is for many.
 func (s *socket) route(to Addr) (source, destination Addr, k *Kernel, err error) {
-	own := s.local.IP.IsValid() && !s.local.IP.IsUnspecified() && !s.k.reachesMany(s.local.IP)
-	switch {
-	case !to.IP.IsUnspecified():
-	case own && s.local.IP.Is4() && to.IP.Is4():
-		to.IP = s.local.IP
-	default:
-		to.IP = loopback(to.IP)
+	b := s.at(s.local.IP)
+	if b.ip.IsValid() && s.k.reachesMany(b.ip) {
+		b.ip = netip.Addr{} // that is no source
 	}
-	source = Addr{IP: s.k.ip, Port: s.local.Port}
-	switch {
-	case own:
-		source.IP = s.local.IP
-	case to.IP.IsLoopback() || to.IP.Is6():
-		source.IP = loopback(to.IP)
-	}
+	source.Port = s.local.Port
+	source.IP, to.IP, err = b.route(s.k.ip, to.IP)
 	switch k = s.k.net.to(s.k, to); {
-	case source.IP.Is4() != to.IP.Is4() || to.IP.Is4() && s.v6only():
-		err = syscall.ENETUNREACH
+	case err == syscall.ENETUNREACH:
 	case s.k.reachesMany(to.IP) && !s.stream():
-		if !to.IP.IsMulticast() && s.options[broadcast] == 0 {
+		if err = nil; !to.IP.IsMulticast() && s.options[broadcast] == 0 {
 			err = syscall.EACCES
 		}
 	case k == nil:
 		err = s.k.net.unreachable(to)
-	case k != s.k && source.IP.IsLoopback():
-		err = syscall.EINVAL
 	}
 	return source, to, k, err
-}
-
-func loopback(like netip.Addr) netip.Addr {
-	if like.Is4() {
-		return netip.AddrFrom4([4]byte{127, 0, 0, 1})
-	}
-	return netip.IPv6Loopback()
 }
 
 // Names are the addresses of a socket and of what it is connected to.

@@ -260,7 +260,7 @@ func (s *socket) pendingError(now instant) error {
 	case s.connected > now:
 		return nil
 	case s.err == nil && s.in != nil:
-		return s.in.failure(now)
+		return s.end(now).failure()
 	}
 	return s.err
 }

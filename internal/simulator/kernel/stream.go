@@ -40,9 +40,15 @@ func (s *socket) resize(now instant) {
 
 // The rest is about TCP. Its state follows from the flows.
 
+// end returns what s knows of its connection by now. It has to be joined.
+func (s *socket) end(now instant) tcpEnd {
+	f := s.in
+	return tcpEnd{sentFIN: s.shut[Write], gotFIN: f.finished(now), isBroken: f.reset.passed(now), timedOut: f.late, isTold: f.told}
+}
+
 // established reports whether s has a connection that is neither reset nor finished by both ends.
 func (s *socket) established(now instant) bool {
-	return s.in != nil && s.connected <= now && !s.in.reset.passed(now) && !(s.in.finished(now) && s.shut[Write])
+	return s.in != nil && s.connected <= now && !s.end(now).isOver()
 }
 
 // over reports whether s has no connection, and is not waiting for one: Linux's TCP_CLOSE.
@@ -83,7 +89,7 @@ func (s *socket) writeTCP(p []byte, now instant) (int, error) {
 	switch o := s.other; {
 	case s.connected > now:
 		return 0, syscall.EAGAIN
-	case !s.established(now) || s.shut[Write]:
+	case s.in == nil || !s.end(now).mayWrite():
 		return 0, syscall.EPIPE
 	case len(p) == 0:
 		return 0, nil

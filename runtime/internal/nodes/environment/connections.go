@@ -27,14 +27,16 @@ func (p *Process) ensureHost() *sockets.Host {
 	if p.host == nil {
 		w := p.machine.w
 		const splittingRuns = 4 // one in so many
-		p.host = sockets.NewHost(sockets.Config{
+		p.host = &sockets.Host{
+			Node:         p.ID(),
+			Machine:      kernel{p},
 			Nodes:        len(w.machines),
 			Starts:       int(p.machine.crashes),
 			Window:       w.spec.Window,
 			Splits:       hashing.Mix(w.seed)%splittingRuns == 1,
 			FirstPause:   4 * w.Latency(),
 			LongestPause: w.spec.Timeout,
-		}, p.ID(), kernel{p})
+		}
 	}
 	return p.host
 }
@@ -57,7 +59,7 @@ func (k kernel) MayAct() bool { return k.mayAct() }
 
 func (k kernel) Transmit(to int, p *sockets.Packet) {
 	if k.survives(course.Send, p) {
-		k.machine.w.HasConns = k.machine.w.HasConns || !p.HasData()
+		k.machine.w.HasConns = k.machine.w.HasConns || p.IsSegment() && to != k.ID()
 		k.machine.w.send(k.ID(), to, p)
 	}
 }
@@ -68,17 +70,37 @@ func (k kernel) Schedule(d time.Duration, f func()) {
 
 // endSockets tells the peers of a process that crashes.
 func (p *Process) endSockets(c course.Crash) {
+	p.machine.staysUp = c.Loses == course.LosesNothing
 	if p.host == nil {
 		return
 	}
 	w := p.machine.w
-	staysUp := c.Loses == course.LosesNothing
-	p.host.End(staysUp, func(to int, packet *sockets.Packet) { w.send(p.ID(), to, packet) })
+	p.host.End(p.machine.staysUp, func(to int, packet *sockets.Packet) { w.send(p.ID(), to, packet) })
 	for id := range (w.all() &^ course.Only(p.ID())).Each {
 		if h := w.hostOf(id); h != nil {
 			h.NoticeEnd(p.host)
 		}
 	}
+}
+
+// refuseFirst hands the first packet of a link to a machine that is up without sockets, and reports whether it has. Its
+// process has been killed, or has opened none yet.
+func (w *World) refuseFirst(from, to int) bool {
+	m := &w.machines[to]
+	first := w.network.links.First(from, to)
+	if e, ok := first.(*envelope); ok {
+		first = e.message
+	}
+	packet, isPacket := first.(*sockets.Packet)
+	isUp := m.runs() || m.process == nil && m.staysUp
+	if !isPacket || !isUp || from == to || packet.AwaitsConnect(m.process != nil) {
+		return false
+	}
+	w.takeArriving(from, to)
+	if answer := packet.Refuse(); answer != nil {
+		w.send(to, from, answer)
+	}
+	return true
 }
 
 // hostOf returns the sockets of a node, or nil.

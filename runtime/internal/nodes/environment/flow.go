@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
@@ -251,6 +252,8 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	}
 	// After this end's Close, an error does not take back what was written before.
 	s.out.isBroken = s.out.isBroken || !s.out.isClosed
+	// A reset is reported once. If a Write gets it, the reader gets EOF.
+	s.in.isBroken = s.in.isBroken || errors.Is(err, syscall.ECONNRESET)
 }
 
 func (f *flow) hasLostAnEnd() bool {

@@ -43,6 +43,7 @@ type machine struct {
 	crashIsDue bool         // the crash comes before the next send, write or sync, or else when the node returns
 
 	hasExited bool   // the node is down because it has called Exit
+	staysUp   bool   // the latest crash was a kill, so the machine refuses packets while the node is down
 	restarts  bool   // the node has crashed, and starts again as soon as the world is back in control
 	shown     string // the state of the node that the timeline has shown last
 }

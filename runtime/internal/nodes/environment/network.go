@@ -173,6 +173,7 @@ func (w *World) deliverFirst(from, to int) bool {
 		} else {
 			m.run(t)
 		}
+	case w.refuseFirst(from, to):
 	case m.process == nil && w.allows(course.Losses):
 		w.loseFirst(from, to)
 	default:

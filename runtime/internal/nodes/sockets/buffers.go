@@ -23,21 +23,21 @@ func (s *stream) Write(b []byte) (int, error) {
 }
 
 func (u *udpSocket) Read(b []byte) (int, error) {
-	first, err := u.take()
+	if len(b) == 0 { // package net then makes no system call
+		return 0, u.opError("read", "", u.check())
+	}
+	first, err := u.take("read")
 	return copy(b, first.data), err
 }
 
 func (u *udpSocket) ReadFrom(b []byte) (int, net.Addr, error) {
-	first, err := u.take()
-	if err != nil {
-		return 0, nil, err
-	}
-	return copy(b, first.data), net.UDPAddrFromAddrPort(first.from), nil
+	first, err := u.take("recvfrom")
+	return copy(b, first.data), netAddr(u.network, first.from), err
 }
 
 func (u *udpSocket) Write(b []byte) (int, error) {
-	n, err := u.writeTo(b, nil)
-	return noteRead(b[:n]), err
+	n, err := u.write(b, u.remote)
+	return noteRead(b[:n]), u.opError("write", "write", err)
 }
 
 func (u *udpSocket) WriteTo(b []byte, addr net.Addr) (int, error) {

@@ -6,23 +6,50 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"slices"
+	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 )
 
-// An endpoint has what all sockets share: a way to block, deadlines, and the effect of Close.
+// An endpoint has what all sockets share: addresses, a way to block, deadlines, and the effect of Close.
 type endpoint struct {
-	host    *Host
-	local   netip.AddrPort
-	changed chan struct{} // on which blocked calls wait
-	closed  bool
+	binding
+	host          *Host
+	network       string         // such as tcp or udp4
+	local, remote netip.AddrPort // the latter is zero unless the socket is connected
+	changed       chan struct{}  // on which blocked calls wait
+	closed        bool
+
+	// handle gets the packets for the port that belong to no stream yet. It is nil for a stream.
+	handle func(p *Packet)
 
 	readDeadline, writeDeadline time.Time
 }
 
-func (h *Host) newEndpoint(port uint16) endpoint {
-	return endpoint{host: h, local: addrOf(h.Node, port), changed: make(chan struct{})}
+// newEndpoint chooses a port if that is 0.
+func (h *Host) newEndpoint(network string, b binding, port uint16, remote netip.AddrPort) endpoint {
+	if port == 0 {
+		port = h.ephemeral(network, b)
+	}
+	return endpoint{binding: b, host: h, network: network, local: netip.AddrPortFrom(b.ip, port), remote: remote, changed: make(chan struct{})}
+}
+
+// bind lets the socket hold its port.
+func (e *endpoint) bind(handle func(*Packet)) {
+	e.handle = handle
+	e.host.bound = append(e.host.bound, e)
+}
+
+func (e *endpoint) unbind() {
+	e.host.bound = slices.DeleteFunc(e.host.bound, func(other *endpoint) bool { return other == e })
+}
+
+func (e *endpoint) isListener() bool { return isTCP(e.network) && !e.remote.IsValid() }
+
+func (e *endpoint) hasPort(ofTCP bool, port uint16) bool {
+	return e.local.Port() == port && isTCP(e.network) == ofTCP
 }
 
 // wake lets all blocked calls look at the socket again.
@@ -65,13 +92,14 @@ func (e *endpoint) await(deadline *time.Time, isReady func() bool) error {
 // check returns an error if the socket is closed.
 func (e *endpoint) check() error { return e.await(new(time.Time), func() bool { return true }) }
 
-func (e *endpoint) close() error {
+func (e *endpoint) Close() error {
 	err := e.check()
 	if err == nil {
 		e.closed = true
+		e.unbind()
 		e.wake()
 	}
-	return err
+	return e.opError("close", "", err)
 }
 
 func (e *endpoint) setDeadline(deadline *time.Time, t time.Time) error {
@@ -79,6 +107,8 @@ func (e *endpoint) setDeadline(deadline *time.Time, t time.Time) error {
 	if err == nil {
 		*deadline = t
 		e.wake()
+	} else if !e.isListener() {
+		err = opError("set", e.network, nil, e.LocalAddr(), err)
 	}
 	return err
 }
@@ -89,4 +119,30 @@ func (e *endpoint) SetWriteDeadline(t time.Time) error { return e.setDeadline(&e
 func (e *endpoint) SetDeadline(t time.Time) error {
 	e.readDeadline = t
 	return e.SetWriteDeadline(t)
+}
+
+func (e *endpoint) LocalAddr() net.Addr  { return netAddr(e.network, e.local) }
+func (e *endpoint) RemoteAddr() net.Addr { return netAddr(e.network, e.remote) }
+
+// opError returns an error as package net does, or nil if err is nil. An Errno gets the name of the system call.
+func (e *endpoint) opError(op, call string, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case e.isListener():
+		return opError(op, e.network, nil, e.LocalAddr(), err)
+	}
+	return opError(op, e.network, e.LocalAddr(), e.RemoteAddr(), inCall(call, err))
+}
+
+func opError(op, network string, source, addr net.Addr, err error) error {
+	return &net.OpError{Op: op, Net: network, Source: source, Addr: addr, Err: err}
+}
+
+// inCall names the system call of an Errno, and leaves other errors alone.
+func inCall(call string, err error) error {
+	if _, ok := err.(syscall.Errno); ok {
+		return os.NewSyscallError(call, err)
+	}
+	return err
 }

@@ -5,7 +5,6 @@ package sockets
 import (
 	"context"
 	"net"
-	"net/netip"
 	"slices"
 	"syscall"
 	"time"
@@ -19,32 +18,22 @@ type listener struct {
 
 // Listen is like [net.Listen].
 func (h *Host) Listen(network, address string) (net.Listener, error) {
-	port, err := bind(h, address, h.listeners)
-	if !isTCP(network) {
-		err = net.UnknownNetworkError(network)
-	}
+	e, err := h.listen("tcp", network, address)
 	if err != nil {
-		return nil, opError("listen", network, nil, err)
+		return nil, err
 	}
-	return h.listenerAt(port), nil
+	return newListener(e), nil
 }
 
-// listenerAt returns the listener of a port, which it creates if necessary.
-func (h *Host) listenerAt(port uint16) *listener {
-	if h.listeners[port] == nil {
-		h.listeners[port] = &listener{endpoint: h.newEndpoint(port)}
-	}
-	return h.listeners[port]
+func newListener(e endpoint) *listener {
+	l := &listener{endpoint: e}
+	l.bind(l.receive)
+	return l
 }
 
-// accept answers a SYN.
-func (h *Host) accept(p *Packet) {
-	isForConnect := int(p.port) == firstPairPort+p.from.host.Node // the node may call Connect later
-	if h.listeners[p.port] == nil && !isForConnect {
-		h.reject(p)
-		return
-	}
-	s := h.newStream(p.port, p.from.local)
+// receive answers a SYN.
+func (l *listener) receive(p *Packet) {
+	s := newStream(l.host.newEndpoint(l.network, binding{ip: p.target.Addr()}, p.target.Port(), p.source))
 	s.peer = p.from
 	s.peer.peer = s
 	s.isEstablished = true
@@ -52,7 +41,6 @@ func (h *Host) accept(p *Packet) {
 		s.expire()
 	}
 	s.send(&Packet{kind: synAck})
-	l := h.listenerAt(p.port)
 	l.waiting = append(l.waiting, s)
 	l.wake()
 }
@@ -60,33 +48,34 @@ func (h *Host) accept(p *Packet) {
 // longestDial is how long Linux repeats a SYN by default.
 const longestDial = 127 * time.Second
 
-func (h *Host) dial(ctx context.Context, remote netip.AddrPort) (net.Conn, error) {
-	s := h.newStream(ephemeral(h, h.listeners), remote)
+// connect sends a SYN, and waits for the answer.
+func (s *stream) connect(ctx context.Context) (net.Conn, error) {
 	err := s.check()
-	if err == nil && ctx.Err() == nil {
+	if err == nil {
+		s.bind(nil)
 		defer context.AfterFunc(ctx, s.wake)()
-		s.send(&Packet{kind: syn, port: remote.Port()})
+		s.send(&Packet{kind: syn})
 		deadline := time.Now().Add(longestDial)
-		err = s.await(&deadline, func() bool { return s.isEstablished || s.err != nil || ctx.Err() != nil })
+		err = s.await(&deadline, func() bool { return s.isEstablished || s.isBroken || ctx.Err() != nil })
 	}
 	switch {
 	case err == net.ErrClosed:
 	case s.isEstablished:
 		return s, nil
 	case err != nil:
-		err = errTimedOut
-	case s.err != nil:
-		err = errRefused
+		err = syscall.ETIMEDOUT
+	case s.isBroken:
+		err = syscall.ECONNREFUSED
 	default:
-		err = ctx.Err()
+		err = contextError(ctx)
 	}
-	s.abort(syscall.ECONNABORTED)
+	s.abort()
 	return nil, err
 }
 
 func (l *listener) Accept() (net.Conn, error) {
 	if err := l.await(&l.readDeadline, func() bool { return len(l.waiting) > 0 }); err != nil {
-		return nil, opError("accept", "tcp", l.Addr(), err)
+		return nil, l.opError("accept", "", err)
 	}
 	s := l.waiting[0]
 	l.waiting = slices.Delete(l.waiting, 0, 1)
@@ -94,15 +83,14 @@ func (l *listener) Accept() (net.Conn, error) {
 }
 
 func (l *listener) Close() error {
-	if err := l.close(); err != nil {
-		return opError("close", "tcp", l.Addr(), err)
+	if err := l.endpoint.Close(); err != nil {
+		return err
 	}
-	delete(l.host.listeners, l.local.Port())
 	for _, s := range l.waiting {
-		s.abort(syscall.ECONNABORTED)
+		s.abort()
 		s.send(&Packet{kind: rst})
 	}
 	return nil
 }
 
-func (l *listener) Addr() net.Addr { return net.TCPAddrFromAddrPort(l.local) }
+func (l *listener) Addr() net.Addr { return l.LocalAddr() }

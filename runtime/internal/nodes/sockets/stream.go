@@ -4,10 +4,8 @@ package sockets
 
 import (
 	"bytes"
+	"cmp"
 	"io"
-	"net"
-	"net/netip"
-	"os"
 	"slices"
 	"syscall"
 	"time"
@@ -16,18 +14,16 @@ import (
 // A stream is one end of a TCP connection. It is a [net.Conn].
 type stream struct {
 	endpoint
-	remote        netip.AddrPort
+	tcpEnd
 	peer          *stream // nil until the SYN has arrived
 	isEstablished bool
-	hasHeard      bool  // a segment other than a reset has arrived
-	err           error // why the connection is broken, or nil
+	hasHeard      bool // a segment other than a reset has arrived
 
 	numbered  int       // the segments that it has sent in order
 	latest    *Packet   // the last of them
 	written   int       // bytes
 	limit     int       // how many bytes the peer's window admits in all
 	isWriting bool      // a Write is in progress, and others have to wait
-	wroteEOF  bool      // it has sent a FIN
 	lost      []*Packet // the segments to send again; a timer is set unless it is nil
 	pause     time.Duration
 
@@ -36,38 +32,43 @@ type stream struct {
 	unread   bytes.Buffer
 	read     int // bytes
 	reported int // the value of read at the latest window update
-	gotEOF   bool
 }
 
-func (h *Host) newStream(port uint16, remote netip.AddrPort) *stream {
-	s := &stream{endpoint: h.newEndpoint(port), remote: remote, limit: h.Window}
-	h.streams = append(h.streams, s)
+func newStream(e endpoint) *stream {
+	s := &stream{endpoint: e, limit: e.host.Window}
+	e.host.streams = append(e.host.streams, s)
 	return s
 }
 
-func (s *stream) isOpen() bool { return !s.closed && s.err == nil }
+func (s *stream) isOpen() bool { return !s.closed && !s.isBroken }
 
 func (s *stream) unlist() {
+	s.unbind()
 	s.host.streams = slices.DeleteFunc(s.host.streams, func(other *stream) bool { return other == s })
 }
 
 // abort breaks this end of the connection.
-func (s *stream) abort(errno syscall.Errno) {
-	if s.err == nil {
-		s.err = errno
-		s.unlist()
-	}
+func (s *stream) abort() {
+	s.isBroken = true
+	s.unlist()
+}
+
+// takeError returns why the connection is broken, once.
+func (s *stream) takeError() error {
+	err := s.failure()
+	s.isTold = s.isBroken
+	return err
 }
 
 func (s *stream) label(p *Packet) *Packet {
-	p.from = s
-	p.to = s.peer
+	p.from, p.to = s, s.peer
+	p.source, p.target = s.local, s.remote
 	p.number = s.numbered
 	return p
 }
 
 func (s *stream) send(p *Packet) {
-	s.host.Machine.Transmit(nodeAt(s.remote), s.label(p))
+	s.host.transmit(s.label(p))
 	if p.kind == synAck || p.kind == data || p.kind == fin {
 		s.numbered++
 		s.latest = p
@@ -76,6 +77,10 @@ func (s *stream) send(p *Packet) {
 
 // Lose tells the sender of a packet that the world has lost it.
 func (p *Packet) Lose() {
+	if p.refuses != nil && !p.arrived { // nobody repeats a refusal, so the segment comes again
+		p = p.refuses
+		p.arrived = false
+	}
 	s := p.from
 	if s == nil || p.arrived || s.host.hasEnded {
 		return
@@ -93,21 +98,23 @@ func (s *stream) resend() {
 	s.lost = nil
 	for _, p := range lost {
 		switch {
-		case p.arrived, s.err != nil && p.kind != rst:
+		case p.arrived, s.isBroken && p.kind != rst:
 		case s.lost != nil:
 			s.lost = append(s.lost, p)
 		default:
-			s.host.Machine.Transmit(nodeAt(s.remote), p)
+			s.host.transmit(p)
 		}
 	}
 }
 
 func (s *stream) receive(p *Packet) {
-	p.from.pause = 0 // as after an acknowledgment
+	if p.from != nil {
+		p.from.pause = 0 // as after an acknowledgment
+	}
 	s.hasHeard = s.hasHeard || p.kind != rst
 	switch p.kind {
 	case rst:
-		s.abort(syscall.ECONNRESET)
+		s.abort()
 	case window:
 		s.limit = max(s.limit, p.limit)
 	default:
@@ -125,7 +132,7 @@ func (s *stream) assemble() {
 			return
 		}
 		s.unread.Write(s.early[i].Data)
-		s.gotEOF = s.early[i].kind == fin
+		s.gotFIN = s.early[i].kind == fin
 		s.isEstablished = true
 		s.expected++
 		s.early = slices.Delete(s.early, i, i+1)
@@ -134,21 +141,22 @@ func (s *stream) assemble() {
 
 // take returns up to so many bytes, which stay valid until the next segment arrives.
 func (s *stream) take(most int) ([]byte, error) {
-	err := s.await(&s.readDeadline, func() bool { return most == 0 || s.unread.Len() > 0 || s.gotEOF || s.err != nil })
+	if most == 0 { // package net then makes no system call
+		return nil, s.opError("read", "", s.check())
+	}
+	err := s.await(&s.readDeadline, func() bool { return s.unread.Len() > 0 || s.gotFIN || s.isBroken })
 	switch {
 	case err != nil:
-		return nil, s.opError("read", err)
-	case most == 0:
-		return nil, nil
+		return nil, s.opError("read", "", err)
 	case s.unread.Len() > 0: // Linux keeps what has arrived before a reset
-	case s.gotEOF:
+	case s.gotFIN:
 		return nil, io.EOF
 	default:
-		return nil, s.opError("read", os.NewSyscallError("read", s.err))
+		return nil, cmp.Or(s.opError("read", "read", s.takeError()), io.EOF)
 	}
 	data := s.unread.Next(most)
 	s.read += len(data)
-	if 2*(s.read-s.reported) >= s.host.Window && s.err == nil && !s.gotEOF {
+	if 2*(s.read-s.reported) >= s.host.Window && !s.isBroken && !s.gotFIN {
 		s.reported = s.read
 		s.send(&Packet{kind: window, limit: s.read + s.host.Window})
 	}
@@ -157,17 +165,15 @@ func (s *stream) take(most int) ([]byte, error) {
 
 func (s *stream) write(b []byte) (done int, err error) {
 	if err := s.await(&s.writeDeadline, func() bool { return !s.isWriting }); err != nil {
-		return 0, s.opError("write", err)
+		return 0, s.opError("write", "", err)
 	}
 	s.isWriting = true
-	for done < len(b) && err == nil {
-		err = s.await(&s.writeDeadline, func() bool { return s.written < s.limit || s.err != nil || s.wroteEOF })
+	for err == nil && (done < len(b) || len(b) == 0 && !s.mayWrite()) {
+		err = s.await(&s.writeDeadline, func() bool { return s.written < s.limit || !s.mayWrite() })
 		switch {
 		case err != nil:
-		case s.wroteEOF:
-			err = os.NewSyscallError("write", syscall.EPIPE)
-		case s.err != nil:
-			err = os.NewSyscallError("write", s.err)
+		case !s.mayWrite():
+			err = cmp.Or[error](s.takeError(), syscall.EPIPE)
 		default:
 			n := min(len(b)-done, s.limit-s.written)
 			if s.host.Splits && done == 0 {
@@ -179,7 +185,7 @@ func (s *stream) write(b []byte) (done int, err error) {
 	}
 	s.isWriting = false
 	s.wake()
-	return done, s.opError("write", err)
+	return done, s.opError("write", "write", err)
 }
 
 // mostSegments is how many segments of a stream are under way before further writes join the last one.
@@ -197,19 +203,19 @@ func (s *stream) sendData(b []byte) {
 // closingSegment returns the segment that the closing of the stream sends, or nil. As on Linux, unread data makes it a reset.
 func (s *stream) closingSegment() *Packet {
 	switch {
-	case s.err != nil || s.peer == nil:
+	case s.isBroken || s.peer == nil:
 		return nil
 	case s.unread.Len() > 0:
 		return &Packet{kind: rst}
-	case s.wroteEOF:
+	case s.sentFIN:
 		return nil
 	}
 	return &Packet{kind: fin}
 }
 
 func (s *stream) Close() error {
-	if err := s.close(); err != nil {
-		return s.opError("close", err)
+	if err := s.endpoint.Close(); err != nil {
+		return err
 	}
 	if p := s.closingSegment(); p != nil {
 		s.send(p)
@@ -221,20 +227,14 @@ func (s *stream) Close() error {
 // CloseWrite is like the method of a [net.TCPConn].
 func (s *stream) CloseWrite() error {
 	err := s.check()
-	if err == nil && s.err == nil && !s.wroteEOF {
+	switch {
+	case err != nil:
+	case s.isOver():
+		err = syscall.ENOTCONN
+	case !s.sentFIN:
 		s.send(&Packet{kind: fin})
-		s.wroteEOF = true
+		s.sentFIN = true
 		s.wake()
 	}
-	return s.opError("close", err)
+	return s.opError("close", "shutdown", err)
 }
-
-func (s *stream) opError(op string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return &net.OpError{Op: op, Net: "tcp", Source: s.LocalAddr(), Addr: s.RemoteAddr(), Err: err}
-}
-
-func (s *stream) LocalAddr() net.Addr  { return net.TCPAddrFromAddrPort(s.local) }
-func (s *stream) RemoteAddr() net.Addr { return net.TCPAddrFromAddrPort(s.remote) }
