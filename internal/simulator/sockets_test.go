@@ -24,19 +24,8 @@ func TestSockets_Slow(t *testing.T) {
 	})
 	// That shows the tests to be right, and has the one that no real socket is reached.
 	t.Run("on Linux", func(t *testing.T) {
-		cmd := exec.CommandContext(t.Context(), binary, "-test.v", "-test.skip=^TestConn$")
-		cmd.Env = append(os.Environ(), "NEW_NAMESPACE=1")
-		cmd.SysProcAttr = &syscall.SysProcAttr{
-			Cloneflags:  syscall.CLONE_NEWUSER | syscall.CLONE_NEWNET,
-			UidMappings: []syscall.SysProcIDMap{{HostID: os.Geteuid(), Size: 1}},
-			GidMappings: []syscall.SysProcIDMap{{HostID: os.Getegid(), Size: 1}},
-		}
-		switch out, err := cmd.CombinedOutput(); {
-		case cmd.ProcessState == nil:
-			t.Skip("needs user and network namespaces:", err)
-		case err != nil || !strings.Contains(string(out), "--- PASS: TestSealed"):
-			t.Errorf("%v\n%s", err, out)
-		}
+		t.Setenv("NEW_NAMESPACE", "1")
+		passInOwnNetwork(t, binary, "TestSealed", "-test.skip=^TestConn$")
 	})
 	// Seed 0 is the one with which a test must pass to be tried with others.
 	t.Run("a closed port comes back with some seeds", func(t *testing.T) {
@@ -52,4 +41,29 @@ func TestSockets_Slow(t *testing.T) {
 		}
 		t.Log(failing)
 	})
+}
+
+// TestSocketsAgree_Slow makes the same calls of package net on Linux, on a node and on the simulated kernel.
+func TestSocketsAgree_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	binary := build(t, "conns", true, "test", "-c", "-vet=off")
+	t.Log(passInOwnNetwork(t, binary, "TestAgree", "-test.run=^TestAgree$", "-role=linux"))
+}
+
+// passInOwnNetwork runs a test binary in a new network namespace, and demands that a test of it passes.
+func passInOwnNetwork(t *testing.T, binary, test string, args ...string) (output string) {
+	cmd := exec.CommandContext(t.Context(), binary, append(args, "-test.v")...)
+	cmd.SysProcAttr = &syscall.SysProcAttr{
+		Cloneflags:  syscall.CLONE_NEWUSER | syscall.CLONE_NEWNET,
+		UidMappings: []syscall.SysProcIDMap{{HostID: os.Geteuid(), Size: 1}},
+		GidMappings: []syscall.SysProcIDMap{{HostID: os.Getegid(), Size: 1}},
+	}
+	out, err := cmd.CombinedOutput()
+	switch {
+	case cmd.ProcessState == nil:
+		t.Skip("needs user and network namespaces:", err)
+	case err != nil || !strings.Contains(string(out), "--- PASS: "+test):
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return string(out)
 }
