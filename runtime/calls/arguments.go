@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // An input makes a value from the arguments of a call. That of an optional one is invalid if the
@@ -372,7 +373,7 @@ func (s *signature) member(of reflect.Type, m member, alone bool, at place) inpu
 	if m.Anonymous && m.Type.Kind() == reflect.Struct {
 		p.path = at.path
 	}
-	switch variants := variantsOf(of, m.StructField); {
+	switch variants := protobuf.Cases(of, m.StructField); {
 	case s.skips(p), s.kindOf(m.Type) != nil && len(fieldsOf(m.Type)) > 0:
 		return nil
 	case variants != nil:

@@ -8,14 +8,14 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // This file knows the shapes of what protoc generates, and imports none of it.
 
 // isMessage reports whether t is a message of protobuf, whose methods are all local.
-func isMessage(t reflect.Type) bool { return reflect.PointerTo(indirect(t)).Implements(messageType) }
-
-var messageType = reflect.TypeFor[interface{ ProtoMessage() }]()
+func isMessage(t reflect.Type) bool { return protobuf.IsMessage(indirect(t)) }
 
 // isStream reports whether t is the client's end of a stream of gRPC.
 func isStream(t reflect.Type) bool {
@@ -24,40 +24,6 @@ func isStream(t reflect.Type) bool {
 
 // streamMethods are those of a stream that become operations. Recv is called all the time.
 var streamMethods = []string{"Send", "CloseSend", "CloseAndRecv"}
-
-// variantsOf returns the types that a oneof field of a message can have.
-func variantsOf(message reflect.Type, field reflect.StructField) (variants []reflect.Type) {
-	if field.Tag.Get("protobuf_oneof") == "" {
-		return nil
-	}
-	for _, wrapper := range oneofWrappers(reflect.New(message)) {
-		if t := reflect.TypeOf(wrapper); t.AssignableTo(field.Type) {
-			variants = append(variants, t)
-		}
-	}
-	return variants
-}
-
-// oneofWrappers returns a nil pointer of each type that the oneof fields of a message can have.
-func oneofWrappers(message reflect.Value) []any {
-	if old, ok := message.Interface().(interface{ XXX_OneofWrappers() []any }); ok {
-		return old.XXX_OneofWrappers()
-	}
-	// google.golang.org/protobuf has them in the protoimpl.MessageInfo that generated code fills.
-	info := message
-	for _, name := range []string{"ProtoReflect", "Type"} {
-		method := info.MethodByName(name)
-		if !method.IsValid() {
-			return nil
-		}
-		info = reflect.ValueOf(method.Call(nil)[0].Interface())
-	}
-	if info = reflect.Indirect(info); info.Kind() != reflect.Struct || !info.FieldByName("OneofWrappers").IsValid() {
-		return nil
-	}
-	wrappers, _ := info.FieldByName("OneofWrappers").Interface().([]any)
-	return wrappers
-}
 
 // isBookkeeping reports whether a field of a struct is blank, or one that protobuf keeps for itself.
 func isBookkeeping(of reflect.Type, f reflect.StructField) bool {

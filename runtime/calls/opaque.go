@@ -5,6 +5,8 @@ package calls
 import (
 	"reflect"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // A message of protobuf's Opaque API hides its fields, and has the methods GetX and SetX for each.
@@ -18,9 +20,6 @@ type member struct {
 	boxed  bool // its Type is a pointer to that of the setter, since zero differs from no value
 	oneof  bool // it is a hidden variant of a oneof
 }
-
-// hiddenPrefix begins the names that protoc gives to the hidden fields.
-const hiddenPrefix = "xxx_hidden_"
 
 // membersOf returns those of a struct, or of the one that t points to.
 func membersOf(t reflect.Type) (members []member) {
@@ -38,11 +37,11 @@ func membersOf(t reflect.Type) (members []member) {
 	}
 	for i := range t.NumField() {
 		f := t.Field(i)
-		for _, variant := range variantsOf(t, f) {
+		for _, variant := range protobuf.Cases(t, f) {
 			add(variant.Elem().Field(0).Name, true)
 		}
-		if strings.HasPrefix(f.Name, hiddenPrefix) {
-			add(f.Name[len(hiddenPrefix):], false)
+		if strings.HasPrefix(f.Name, protobuf.HiddenPrefix) {
+			add(f.Name[len(protobuf.HiddenPrefix):], false)
 		}
 	}
 	return members

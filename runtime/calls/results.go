@@ -8,6 +8,8 @@ import (
 	"io"
 	"reflect"
 	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // An output takes handles and identifiers from the values of a type, and reads their streams.
@@ -166,7 +168,7 @@ func (c *catalog) addHandle(o *output, t reflect.Type, name string) {
 func (c *catalog) addFields(o *output, t reflect.Type) {
 	for _, m := range membersOf(t) {
 		inner := c.outputOf(m.result(), m.Name, nameOf(t))
-		if variants := variantsOf(indirect(t), m.StructField); variants != nil {
+		if variants := protobuf.Cases(indirect(t), m.StructField); variants != nil {
 			inner = c.oneofOutput(variants, nameOf(t))
 		}
 		o.with(inner, func(c *call, v reflect.Value) { inner.take(c, m.get(v)) })

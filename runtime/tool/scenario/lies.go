@@ -23,6 +23,8 @@ type Lie struct {
 	To    string // the new value of a Change: ToZero, ToMax, ToMin or ToEarlier
 	Nth   int    // which earlier value or message it is, counted from 1 for the latest
 	As    string // the node that Impersonate names as the sender
+
+	IsMissing bool // the Change adds a field of protobuf that the message lacks, and begins with its zero value
 }
 
 // The values of [Lie.To].
@@ -32,6 +34,9 @@ const (
 	ToMin     = "min"
 	ToEarlier = "earlier"
 )
+
+// missing comes before the field of a lie with [Lie.IsMissing].
+const missing = "missing"
 
 // maxEarlier bounds [Lie.Nth].
 const maxEarlier = 64
@@ -57,6 +62,11 @@ func (p *parser) lie(a *Action) {
 	case Change, Omit, Repeat:
 		at := p.pos()
 		l.Field = p.name("a field", example)
+		if a.Verb == Change && l.Field == missing && p.word() != "by" && p.word() != "to" {
+			l.IsMissing = true
+			at = p.pos()
+			l.Field = p.name("a field", example)
+		}
 		if !fieldPath.MatchString(l.Field) {
 			p.fail(at, "%q is no field (write names and positions, such as Votes[1].Round)", shorten(l.Field))
 		}
@@ -135,6 +145,9 @@ func (l Lie) words(v Verb) (words []string) {
 		words = []string{quote(l.As), "in"}
 	case v == Replay, v == Forward:
 		words = []string{counted("latest")}
+	}
+	if l.IsMissing {
+		words = slices.Insert(words, 0, missing)
 	}
 	kind := quote(l.Kind)
 	if strings.HasPrefix(kind, "every") {

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"time"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // A Copier makes deep copies. The zero value is ready for use, by one goroutine at a time.
@@ -49,6 +51,10 @@ func (c *Copier) planOf(t reflect.Type) *plan {
 
 // copyValue copies a value of p's type from src to dst, which must be zeroed.
 func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
+	if p.hasExtensions(src) {
+		protobuf.Merge(p.valueAt(dst), p.valueAt(src))
+		return nil
+	}
 	for _, offset := range p.wordPointers {
 		if word := pointerAt(unsafe.Add(src, offset)); word != nil {
 			copied := c.heap.newWord()

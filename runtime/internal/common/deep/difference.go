@@ -64,6 +64,9 @@ func (d *differing) enterElement(a, b unsafe.Pointer, n int) bool {
 
 // enter goes on to the first field that differs in two values of a type, and reports whether there is one.
 func (d *differing) enter(path string, p *plan, a, b unsafe.Pointer) bool {
+	if p.isEncoded(a) || p.isEncoded(b) {
+		return false
+	}
 	for i := range p.fields {
 		f := &p.fields[i]
 		inner := differing{d.path + path + f.path, f, unsafe.Add(a, f.offset), unsafe.Add(b, f.offset)}

@@ -19,7 +19,7 @@ import (
 // and a slice of bytes has the hash of the string. The name of a struct's type counts, so Yes{} differs from No{}.
 // Of a channel or a function it only counts whether it is nil.
 //
-// Hash allocates only for maps and for large recursive values.
+// Hash allocates only for maps, large recursive values, and messages of protobuf that are opaque or have extensions.
 // It follows every path through a cycle, so it is slow on a graph with many cycles.
 func Hash(v any) uint64 {
 	var h hasher
@@ -74,6 +74,11 @@ func mix(sum, x uint64) uint64 {
 }
 
 func (h *hasher) hashValue(p *plan, at unsafe.Pointer) uint64 {
+	if p.isEncoded(at) {
+		if data, err := p.encode(at); err == nil { // or else only its memory can tell it from others
+			return mix(p.nameHash, hashBytes(data))
+		}
+	}
 	isStruct := p.nameHash != 0
 	if !isStruct && len(p.fields) == 1 {
 		return h.hashField(&p.fields[0], at)

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 )
 
 // A plan describes the memory layout of a type, so that copying and hashing its values need little reflection.
@@ -28,6 +30,10 @@ type plan struct {
 	flat   bool // the type has no pointers and no mutexes
 	direct bool // an interface holds the value itself, and not its address
 	cyclic bool // a value may reach itself
+
+	// Of a message of protobuf; see protobuf.go.
+	isOpaque   bool
+	extensions *field // or nil
 }
 
 // A nestedStruct is a struct that lies inside another struct. A cycle of pointers may lead back to it.
@@ -107,6 +113,7 @@ func (made planner) plan(t reflect.Type) *plan {
 	p := &plan{typ: t, slice: reflect.SliceOf(t), number: planCount, size: t.Size(), flat: isFlat(t), direct: isDirect(t)}
 	if t.Kind() == reflect.Struct {
 		p.nameHash = hashString(t.Name())
+		p.isOpaque = protobuf.IsOpaque(t)
 	}
 	p.typeHash = typeHash(t)
 	planCount++
@@ -114,6 +121,9 @@ func (made planner) plan(t reflect.Type) *plan {
 	made.add(p, t, field{})
 	for i := range p.fields {
 		f := &p.fields[i]
+		if f.path == "."+extensionsName && isExtendable(t) {
+			p.extensions = f
+		}
 		if f.kind == pointerKind && !f.shared && isWord(f.elem.typ) {
 			p.wordPointers = append(p.wordPointers, f.offset)
 		} else {
@@ -195,22 +205,25 @@ func (made planner) addStruct(p *plan, t reflect.Type, f field) {
 		made.add(p, t.Field(0).Type.Elem(), f)
 		return
 	}
+	isNested := t != p.typ
+	if isNested && (protobuf.IsOpaque(t) || isExtendable(t)) { // it needs its own plan, as an element has
+		made.add(p, reflect.ArrayOf(1, t), f)
+		return
+	}
 	if isType(t, "google.golang.org/protobuf/internal/impl", "MessageState") {
 		f.shared = true
 		f.unhashed = true
 	}
 	// Copy can meet a cycle only in a struct whose pointers it follows.
 	followsPointers := !f.shared && !isFlat(t)
-	isNested := t != p.typ
 	if isNested && followsPointers {
 		p.nested = append(p.nested, nestedStruct{offset: f.offset, plan: made.plan(t)})
 	}
 	for member := range t.Fields() {
-		isCache := member.Name == "sizeCache" || member.Name == "XXX_sizecache" // of protobuf
 		inner := f
 		inner.offset += member.Offset
 		inner.path += "." + member.Name
-		inner.unhashed = f.unhashed || isCache
+		inner.unhashed = f.unhashed || protobuf.IsCache(member.Name)
 		made.add(p, member.Type, inner)
 	}
 }

@@ -246,8 +246,7 @@ func (w *World) noteFields(message any) {
 		if lie.Kind != kind {
 			return false
 		}
-		content, _ := w.contentOf(message)
-		hasField := content != nil && w.spec.Sealed.HasField(content, lie.Field)
+		hasField := w.hasField(message, lie.Field)
 		if hasField {
 			l.noteName(lie.Subject())
 		}

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
@@ -100,7 +99,7 @@ func (w *World) isSame(a, b any) bool {
 	case *callMessage, *sockets.Packet:
 		return false
 	}
-	return reflect.TypeOf(a) == reflect.TypeOf(b) && deep.TypedHash(a) == deep.TypedHash(b)
+	return reflect.TypeOf(a) == reflect.TypeOf(b) && isAlike(a, b)
 }
 
 // emptyOutbox sends the messages of the outbox, as the lies in force change them.

@@ -46,8 +46,13 @@ func (w *World) traceLie(l *lie, o *outgoing, change *tamper.Result) {
 // briefly describes the value of a field.
 func briefly(value any) string {
 	const mostRunes = 60
-	if v := reflect.ValueOf(value); v.Kind() == reflect.Struct && v.IsZero() {
-		return "zero"
+	if v := reflect.ValueOf(value); v.Kind() == reflect.Struct {
+		if v.IsZero() {
+			return "zero"
+		}
+		pointer := reflect.New(v.Type()) // which has the method String of a message of protobuf
+		pointer.Elem().Set(v)
+		value = pointer.Interface()
 	}
 	text := []rune(narrate.Describe(value))
 	if len(text) > mostRunes {

@@ -78,7 +78,8 @@ func (w *World) falsify(l *lie, o *outgoing) (r tamper.Result, ok bool) {
 	if content == nil {
 		return r, false
 	}
-	if r, ok = w.spec.Sealed.Apply(content, l.verb.InScenario(), l.Lie, w.earlier); !ok {
+	ijon.Run{}.KeepRandom(func() { r, ok = w.spec.Sealed.Apply(content, l.verb.InScenario(), l.Lie, w.earlier) })
+	if !ok {
 		return r, false
 	}
 	changed := r.Message
@@ -87,8 +88,9 @@ func (w *World) falsify(l *lie, o *outgoing) (r tamper.Result, ok bool) {
 		w.callHook("c.Encode", cannotCarry("an error"), func() { changed = w.spec.Encode(own) })
 	}
 	signed := w.sign(o.from, changed)
-	isUndone := signed != nil && deep.TypedHash(signed) == deep.TypedHash(bodyOf(o.message)) // as when the hook recomputes a hash
-	if isUndone && r.IsSealed {                                                              // the signature itself is the lie
+	// A hook undoes a change if it recomputes a hash. Hashes cannot tell that if empty bytes have replaced missing ones.
+	isUndone := signed != nil && isAlike(signed, bodyOf(o.message)) && !isAlike(r.Message, content)
+	if isUndone && r.IsSealed { // the signature itself is the lie
 		signed = changed
 	} else if isUndone || signed == nil {
 		w.Tally.Refused = append(w.Tally.Refused, l.Lie)
@@ -96,6 +98,16 @@ func (w *World) falsify(l *lie, o *outgoing) (r tamper.Result, ok bool) {
 	}
 	r.Message = withBody(o.message, signed)
 	return r, true
+}
+
+func isAlike(a, b any) bool { return deep.TypedHash(a) == deep.TypedHash(b) }
+
+// hasField reports whether a path leads to a part of a message. It leaves no trace in the run.
+func (w *World) hasField(message any, path string) (has bool) {
+	if content, _ := w.contentOf(message); content != nil {
+		ijon.Run{}.KeepRandom(func() { has = w.spec.Sealed.HasField(content, path) })
+	}
+	return has
 }
 
 func cannotCarry(result string) string {

@@ -107,6 +107,8 @@ func (r *Runner) explainIdleLie(a scenario.Action) string {
 		return paths[atom] + " is sealed, or is bytes, and so is never edited (omit it, or change it to earlier)"
 	case own < 0:
 		return fmt.Sprintf("%s has no such field (%s)", a.Lie.Kind, refusal.Choices(a.Lie.Field, "it has", paths))
+	case a.Lie.IsMissing && !slices.ContainsFunc(catalog.Fields[own].Edits, func(e tamper.Edit) bool { return e.IsMissing }):
+		return a.Lie.Field + " is no field of protobuf that such a message lacks (delete the word missing)"
 	case a.Verb == scenario.Omit && !slices.Contains(catalog.Fields[own].Edits, tamper.Edit{Verb: course.Omit}):
 		return a.Lie.Field + " cannot be missing (change it to zero instead)"
 	case a.Lie.By != 0 && !catalog.Fields[own].IsNumber:

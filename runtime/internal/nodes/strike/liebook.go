@@ -20,7 +20,7 @@ type lieKey struct {
 }
 
 func keyOf(s *course.Step) lieKey {
-	return lieKey{tamper.Edit{Verb: s.Verb, By: s.Lie.By, To: s.Lie.To}, s.Lie.Kind, tamper.WithoutPositions(s.Lie.Field)}
+	return lieKey{tamper.Edit{Verb: s.Verb, By: s.Lie.By, To: s.Lie.To, IsMissing: s.Lie.IsMissing}, s.Lie.Kind, tamper.WithoutPositions(s.Lie.Field)}
 }
 
 // A lieStats has the statistics of one lie, in runs.

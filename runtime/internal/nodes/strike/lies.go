@@ -191,7 +191,7 @@ func (s *Search) appendTactic(steps []course.Step, liars course.Set) []course.St
 
 // drawDetails draws the positions and counts of a lie. It may impersonate one of some nodes.
 func (s *Search) drawDetails(l *lieStats, others course.Set) *scenario.Lie {
-	lie := &scenario.Lie{Kind: l.kind, Field: l.field, By: l.By, To: l.To}
+	lie := &scenario.Lie{Kind: l.kind, Field: l.field, By: l.By, To: l.To, IsMissing: l.IsMissing}
 	for strings.Contains(lie.Field, "[]") {
 		lie.Field = strings.Replace(lie.Field, "[]", "["+strconv.Itoa(s.Intn(s.setup().Nodes))+"]", 1)
 	}

@@ -8,7 +8,13 @@
 // The package forges nothing. Bytes, strings, times and the sealed types of a harness are atoms, which have no parts. An
 // atom can be left out, or be replaced by one from another message, but is never edited.
 //
-// A path survives a new field, because it has names. The bookkeeping of generated protobuf types is left alone.
+// A path survives a new field, because it has names.
+//
+// # Protobuf
+//
+// A message has the same paths with each API (members.go), and its bookkeeping, unknown fields and extensions are left
+// alone. A changed message is one that a decoder could return (wire.go): where that never has nil, the zero value takes
+// its place.
 //
 // # What the search passes to this package
 //
@@ -17,6 +23,5 @@
 // is itself a lie supplies only numbers, bytes and sealed values.
 //
 // A field seems to name the sender if its value has been fixed for each sender, and different between senders.
-// Without the lie Impersonation, the search changes neither such a field nor a struct around it. A forwarded
-// message keeps that field, so it is forwarded only if the harness has Sign or Sealed.
+// Package strike changes such a field, or a struct around it, only if a liar may name another author.
 package tamper

@@ -76,10 +76,8 @@ func (s Sealed) setEarlier(field reflect.Value, name string, nth int, earlier it
 		return false
 	case chosen.valueType == t:
 		field.Set(chosen.Value)
-	case chosen.innerType == t:
-		field.Set(chosen.Inner)
 	default:
-		field.Set(shallowCopy(chosen.Inner).Addr())
+		field.Set(convert(chosen.Inner, t))
 	}
 	return true
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/common/protobuf"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -25,8 +26,8 @@ type Result struct {
 // Apply makes a Change, an Omit or a Repeat. Earlier yields the messages from which a value may come, the latest first.
 // Apply reports false if the message lacks the field, or would stay the same. The original is left as it is.
 func (s Sealed) Apply(message any, verb scenario.Verb, lie *scenario.Lie, earlier iter.Seq[*Earlier]) (r Result, ok bool) {
-	path := lie.Field
-	e := editor{Sealed: s, passesReferences: true}
+	path := plain(lie.Field)
+	e := editor{Sealed: s, passesReferences: true, adds: lie.IsMissing}
 	var change func(v reflect.Value) bool
 	switch {
 	case verb != scenario.Change && strings.HasSuffix(path, "]"):
@@ -49,9 +50,17 @@ func (s Sealed) Apply(message any, verb scenario.Verb, lie *scenario.Lie, earlie
 	}
 	e.atEnd = func(v reflect.Value) bool {
 		r.Old = shallowCopy(v).Interface()
-		ok := change(v)
+		wasZero := v.IsZero()
+		if e.hasAdded != e.adds || !change(v) || !e.member.fit(v, e.hasAdded) {
+			return false
+		}
 		r.New = v.Interface()
-		return ok && deep.Hash(r.Old) != deep.Hash(r.New)
+		if e.hasAdded {
+			r.Old = nil
+			return true
+		}
+		hasOtherPresence := e.member.hasPresence(v) && v.IsZero() != wasZero // a hash takes empty bytes for nil
+		return hasOtherPresence || deep.Hash(r.Old) != deep.Hash(r.New)
 	}
 	if r.Message, ok = e.editMessage(message, path); ok {
 		r.IsSealed = s.holdsOnlySealed(r.Old) || s.holdsOnlySealed(r.New)
@@ -61,10 +70,13 @@ func (s Sealed) Apply(message any, verb scenario.Verb, lie *scenario.Lie, earlie
 
 // HasField reports whether a path leads to a part of a message.
 func (s Sealed) HasField(message any, path string) bool {
-	e := editor{Sealed: s, atEnd: func(reflect.Value) bool { return true }}
-	_, ok := e.editMessage(message, path)
+	e := editor{Sealed: s, adds: true, atEnd: func(reflect.Value) bool { return true }}
+	_, ok := e.editMessage(message, plain(path))
 	return ok
 }
+
+// plain returns a path without the prefix that the fields of an opaque message have in Go, and may have in a scenario.
+func plain(path string) string { return strings.ReplaceAll(path, protobuf.HiddenPrefix, "") }
 
 // holdsOnlySealed reports whether a value is sealed, or is a list or a map of sealed values.
 func (s Sealed) holdsOnlySealed(value any) bool {
@@ -77,6 +89,10 @@ type editor struct {
 	Sealed
 	atEnd            func(reflect.Value) bool
 	passesReferences bool // atEnd gets what the pointers and interfaces at the end of the path hold
+	adds             bool // a missing field of protobuf at the end of the path is made present
+
+	member   *member // the latest on the path, or nil
+	hasAdded bool
 }
 
 func (e *editor) editMessage(message any, path string) (any, bool) {
@@ -116,9 +132,9 @@ func (e *editor) edit(v reflect.Value, path string, depth int) bool {
 		return false
 	case path[0] == '.' && t.Kind() == reflect.Struct:
 		end := 1 + strings.IndexAny(path[1:]+".", ".[")
-		fields := contentOf(t)
-		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Name == path[1:end] })
-		return i >= 0 && e.edit(fieldOf(v, fields[i].Index[0]), path[end:], depth+1)
+		all := membersOf(t)
+		i := slices.IndexFunc(all, func(m *member) bool { return m.name == path[1:end] })
+		return i >= 0 && e.editMember(v, all[i], path[end:], depth+1)
 	case path[0] != '[' || !isList(t) && t.Kind() != reflect.Map || v.Len() == 0:
 		return false
 	}
@@ -133,6 +149,18 @@ func (e *editor) edit(v reflect.Value, path string, depth int) bool {
 	ok := e.edit(element, rest, depth+1)
 	v.SetMapIndex(key, element)
 	return ok
+}
+
+// editMember is like edit for a path that begins in a member of the struct v.
+func (e *editor) editMember(v reflect.Value, m *member, path string, depth int) bool {
+	e.member = m
+	value := m.get(v)
+	e.hasAdded = e.hasAdded || e.adds && m.add(value, path)
+	if !e.edit(value, path, depth) {
+		return false
+	}
+	m.set(v, value)
+	return true
 }
 
 // cutPosition splits a path such as "[1].Round". The parser of scenarios has checked the number.

@@ -41,6 +41,8 @@ type Edit struct {
 	Verb course.Verb
 	By   int64
 	To   string
+
+	IsMissing bool
 }
 
 // Learn adds the fields of a true message. Runs are numbered from 1.
@@ -62,6 +64,9 @@ func (c *Catalog) Learn(s Sealed, kind string, message any, sender int, run uint
 			f = &Field{Kind: kind, Path: string(p.Path), NamesSender: !slices.Contains(p.Path, '[')}
 			fields[f.Path] = f
 			c.Fields = append(c.Fields, f)
+		}
+		if p.isMissing {
+			p.Inner = reflect.Zero(Target(p.Value.Type()))
 		}
 		for _, e := range s.editsOf(p) { // a pointer may have been nil so far
 			f.Edits = ordered.Add(f.Edits, e)
@@ -99,28 +104,30 @@ func (c *Catalog) HoldsSender(kind, path string) bool {
 }
 
 func (s Sealed) editsOf(p Part) (edits []Edit) {
-	changeTo := func(to string) { edits = append(edits, Edit{Verb: course.Change, To: to}) }
+	change := func(by int64, to string) { edits = append(edits, Edit{course.Change, by, to, p.isMissing}) }
 	v := p.Inner
 	isEditable := !s.isAtom(v.Type())
 	isInteger := isEditable && (v.CanInt() || v.CanUint())
 	isBool := isEditable && v.Kind() == reflect.Bool
 	if isInteger || isEditable && v.CanFloat() {
-		edits = append(edits, Edit{Verb: course.Change, By: 1}, Edit{Verb: course.Change, By: -1})
+		change(1, "")
+		change(-1, "")
 	}
 	if isInteger || isBool {
-		changeTo(scenario.ToMax)
+		change(0, scenario.ToMax)
 	}
 	if isInteger && v.CanInt() {
-		changeTo(scenario.ToMin)
+		change(0, scenario.ToMin)
 	}
-	if isInteger || isBool || !mayBeMissing(p.Value) {
-		changeTo(scenario.ToZero)
+	mayBeOmitted := mayBeMissing(p.Value) && !p.isMissing && !p.member.isNeeded()
+	if isInteger || isBool || !mayBeOmitted {
+		change(0, scenario.ToZero)
 	}
 	if !isBool {
-		changeTo(scenario.ToEarlier)
+		change(0, scenario.ToEarlier)
 	}
 	switch {
-	case p.Parent == nil && mayBeMissing(p.Value):
+	case p.Parent == nil && mayBeOmitted:
 		edits = append(edits, Edit{Verb: course.Omit})
 	case p.Parent != nil && p.Parent.Kind() != reflect.Array:
 		edits = append(edits, Edit{Verb: course.Omit}, Edit{Verb: course.Repeat})

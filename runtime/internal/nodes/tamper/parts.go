@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 )
@@ -47,26 +46,6 @@ func isList(t reflect.Type) bool { return t.Kind() == reflect.Slice || t.Kind() 
 
 func isReference(v reflect.Value) bool {
 	return v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface
-}
-
-// protobufFields are the bookkeeping of generated types, beside the field "state" and those that begin with XXX_.
-var protobufFields = []string{"sizeCache", "unknownFields", "weakFields", "extensionFields"}
-
-// travels reports whether a field is content, and not a lock or the bookkeeping of protobuf.
-func travels(f reflect.StructField) bool {
-	switch f.Type.Kind() {
-	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
-		return false
-	}
-	pkg := f.Type.PkgPath()
-	isBookkeeping := strings.HasPrefix(f.Name, "XXX_") || slices.Contains(protobufFields, f.Name) || strings.HasSuffix(pkg, "protobuf/internal/impl")
-	return !isBookkeeping && pkg != "sync" && f.Name != "_"
-}
-
-// fieldOf returns a field of an addressable struct, so that it can be read and set even if it is unexported.
-func fieldOf(v reflect.Value, i int) reflect.Value {
-	f := v.Field(i)
-	return reflect.NewAt(f.Type(), unsafe.Pointer(f.UnsafeAddr())).Elem()
 }
 
 // shallowCopy returns an addressable copy of v.
@@ -117,6 +96,9 @@ type Part struct {
 	Value  reflect.Value // as it is declared
 	Inner  reflect.Value // Value behind its pointers and interfaces, as far as they are neither nil nor sealed
 	Parent reflect.Type  // of an element; nil for a field
+
+	member    *member // of a field
+	isMissing bool    // it is an optional field of protobuf that is absent, or a case that its oneof does not have
 }
 
 type walker struct {
@@ -148,7 +130,7 @@ func (w *walker) walk(p Part, depth int) {
 		w.left = 0
 	}
 	t := v.Type()
-	if w.isAtom(t) {
+	if w.isAtom(t) || p.isMissing {
 		return
 	}
 	if !v.CanAddr() && (t.Kind() == reflect.Struct || t.Kind() == reflect.Array) {
@@ -161,13 +143,9 @@ func (w *walker) walk(p Part, depth int) {
 	}
 	switch t.Kind() {
 	case reflect.Struct:
-		for _, f := range contentOf(t) {
-			w.path = w.path[:outer]
-			if outer > 0 {
-				w.path = append(w.path, '.')
-			}
-			w.path = append(w.path, f.Name...)
-			w.walk(Part{Name: f.Name, Value: fieldOf(v, f.Index[0])}, depth+1)
+		for _, m := range membersOf(t) {
+			value := m.get(v)
+			w.walkMember(outer, Part{Value: value, member: m, isMissing: m.hasPresence(value) && value.IsNil()}, depth+1)
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range min(v.Len(), w.left) {
@@ -180,19 +158,18 @@ func (w *walker) walk(p Part, depth int) {
 	}
 }
 
-// contents caches contentOf, because reflection allocates for each field. One goroutine runs at a time.
-var contents = map[reflect.Type][]reflect.StructField{}
-
-// contentOf returns the fields of a struct that travel.
-func contentOf(t reflect.Type) []reflect.StructField {
-	fields, isKnown := contents[t]
-	if !isKnown {
-		for f := range t.Fields() {
-			if travels(f) {
-				fields = append(fields, f)
-			}
-		}
-		contents[t] = fields
+// walkMember walks a field of the struct whose path has the length outer.
+func (w *walker) walkMember(outer int, p Part, depth int) {
+	p.Name = p.member.name
+	w.path = w.path[:outer]
+	if outer > 0 {
+		w.path = append(w.path, '.')
 	}
-	return fields
+	w.path = append(w.path, p.Name...)
+	own := len(w.path)
+	w.walk(p, depth)
+	for _, t := range p.member.otherCases(p.Value) {
+		m := membersOf(t.Elem())[0]
+		w.walkMember(own, Part{Value: reflect.New(m.typ).Elem(), member: m, isMissing: true}, depth+1)
+	}
 }

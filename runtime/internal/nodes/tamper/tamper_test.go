@@ -36,6 +36,35 @@ type (
 	}
 )
 
+// These types are as gogo generates them, with tags and without ProtoReflect.
+type (
+	packet struct {
+		Term          *uint64 `protobuf:"varint,1,opt,name=term" json:",omitempty"`
+		Head          *header `protobuf:"bytes,2,req,name=head" json:",omitempty"`
+		Body          isBody  `protobuf_oneof:"body" json:",omitempty"`
+		Name          string  `protobuf:"bytes,5,opt,name=name,proto3" json:",omitempty"`
+		Data          []byte  `protobuf:"bytes,6,opt,name=data" json:",omitzero"`
+		Cached        int     `json:",omitempty"`
+		XXX_sizecache int32   `json:",omitempty"`
+	}
+	header struct {
+		ID *int32 `protobuf:"varint,1,req,name=id"`
+	}
+	isBody     interface{ isBody() }
+	packetPing struct {
+		Ping *header `protobuf:"bytes,3,opt,name=ping,oneof"`
+	}
+	packetCount struct {
+		Count int8 `protobuf:"varint,4,opt,name=count,oneof"`
+	}
+)
+
+func (*packet) ProtoMessage()            {}
+func (*packet) XXX_OneofWrappers() []any { return []any{(*packetPing)(nil), (*packetCount)(nil)} }
+func (*header) ProtoMessage()            {}
+func (*packetPing) isBody()              {}
+func (*packetCount) isBody()             {}
+
 var sealed = Sealed{reflect.TypeFor[signature]()}
 
 func actionOf(t testing.TB, lie string) scenario.Action {
@@ -49,6 +78,8 @@ func actionOf(t testing.TB, lie string) scenario.Action {
 func TestApply(t *testing.T) {
 	votes := []vote{{1, &signature{1, 1}}, {Round: 2}}
 	earlier := []*Earlier{{Content: &message{Hash: "bb", Term: new(uint64(7))}}, {Content: &message{Hash: "cc", Votes: votes}}}
+	earlier = append(earlier, &Earlier{Content: "\xff"})
+	head := &header{new(int32(5))}
 	for _, test := range []struct {
 		message   any
 		lie, want string // as JSON, or "" if the lie does not apply
@@ -81,6 +112,24 @@ func TestApply(t *testing.T) {
 		{[]int{1, 2}, "omit value[0]", "[2]"},
 		{[]byte{1, 2}, "omit value[0]", ""},
 		{4, "change Term by 1", ""},
+
+		{&packet{}, "change Term by 1", ""},
+		{&packet{XXX_sizecache: 3}, "change missing Term by 1", `{"Term":1}`},
+		{&packet{Term: new(uint64(3))}, "change missing Term by 1", ""},
+		{&message{}, "change missing Term by 1", ""},
+		{&packet{}, "change missing Data to zero", `{"Data":""}`},
+		{&packet{Data: []byte{}}, "omit Data", `{}`},
+		{&packet{Head: head}, "omit Head", `{"Head":{"ID":0}}`},
+		{&packet{Head: head}, "change Head to zero", `{"Head":{"ID":0}}`},
+		{&packet{Head: &header{new(int32(0))}}, "omit Head.ID", ""},
+		{&packet{Body: &packetPing{head}}, "omit Body.Ping", `{"Body":{"Ping":{"ID":0}}}`},
+		{&packet{Body: &packetPing{head}}, "change Body to zero", `{"Body":{"Ping":{"ID":0}}}`},
+		{&packet{Body: &packetPing{head}}, "omit Body", `{}`},
+		{&packet{Body: &packetPing{head}}, "change Body.Count to max", ""},
+		{&packet{Body: &packetPing{head}}, "change missing Body.Count to max", `{"Body":{"Count":127}}`},
+		{&packet{}, "change missing Body.Ping to zero", `{"Body":{"Ping":{"ID":0}}}`},
+		{&packet{Name: "a"}, "change Name to earlier", ""},
+		{&packet{}, "change Cached by 1", ""},
 	} {
 		before := deep.Hash(test.message)
 		a := actionOf(t, test.lie)
