@@ -60,9 +60,12 @@ var liesByVerb = [Verbs]Faults{
 // Identities returns the number of nodes without the twins, which come last.
 func (s *Setup) Identities() int { return s.Nodes - s.Twins }
 
+// IsTwin reports whether a node is the second instance of a faulty node.
+func (s *Setup) IsTwin(node int) bool { return node >= s.Identities() }
+
 // Identity returns the ID that a node has in the protocol. That of a twin is the number of its faulty node.
 func (s *Setup) Identity(node int) int {
-	if node < s.Identities() {
+	if !s.IsTwin(node) {
 		return node
 	}
 	return s.Faulty.Nth(node - s.Identities()).First()
@@ -78,8 +81,16 @@ func (s *Setup) WithTwins(nodes Set) Set {
 	return nodes
 }
 
+// Count returns the number of nodes in a set, in which a node and its twin are one.
+func (s *Setup) Count(nodes Set) int {
+	var identities Set
+	for node := range nodes.Each {
+		identities |= Only(s.Identity(node))
+	}
+	return identities.Len()
+}
+
 // Tolerates reports whether the protocol can do without some nodes, beside the faulty ones.
 func (s *Setup) Tolerates(nodes Set) bool {
-	liars := s.Faulty.Len() - s.Twins
-	return (nodes &^ s.Faulty).Len() <= max(s.Tolerated-liars, 0)
+	return s.Count(nodes|s.Faulty) <= s.Tolerated
 }

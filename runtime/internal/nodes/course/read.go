@@ -37,7 +37,7 @@ func (v *Vocabulary) Read(s *scenario.Scenario, setup *Setup, table *states.Tabl
 			names = "and the setting faulty name"
 		}
 		r.fail(s.Without.Pos, "the harness tolerates the absence of %d of its nodes, and the line %s %d (name fewer, or raise c.Tolerated)",
-			setup.Tolerated, names, (r.course.Away|setup.Faulty).Len()-setup.Twins)
+			setup.Tolerated, names, setup.Count(r.course.Away|setup.Faulty))
 	}
 	for i := 0; i < len(s.Steps) && r.mistake == nil; i++ {
 		r.step = i

@@ -57,11 +57,24 @@ func (m *machine) breakDown(how string) {
 // floods would end the run, or make it too slow for a verdict.
 const mostOfFaulty = maxWaiting / 4
 
-// floods reports whether a faulty node has too many messages on a link, and then lets it break down after its task.
+// floods reports whether a faulty node has too many messages on a link, together with its twin, and then lets it break
+// down after its task.
 func (m *machine) floods(to int) bool {
-	n := &m.w.network
-	if !n.held[m.id].Has(to) && n.links.Waiting(m.id, to)+len(m.w.liars.outbox) >= mostOfFaulty {
+	w := m.w
+	waiting := len(w.liars.outbox)
+	for from := range w.spec.WithTwins(course.Only(w.spec.Identity(m.id))).Each {
+		if !w.network.held[from].Has(to) {
+			waiting += w.Waiting(from, to)
+		}
+	}
+	if !w.network.held[m.id].Has(to) && waiting >= mostOfFaulty {
 		m.hasFlooded = true
 	}
 	return m.hasFlooded
+}
+
+// isSilentTwin reports whether a node is a twin, and c.Quiet or the check for storms is counting messages. Honest nodes
+// would otherwise answer one peer twice.
+func (w *World) isSilentTwin(node int) bool {
+	return w.spec.IsTwin(node) && (w.recovery.traffic != nil || w.network.storm.limit == mostInStorm)
 }

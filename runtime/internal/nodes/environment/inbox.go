@@ -36,6 +36,9 @@ func (w *World) takeArriving(from, to int) any {
 	if p, ok := message.(*sockets.Packet); ok && p.Kind() == "RST" { // TCP may drop data then
 		w.forgiveDebts(from, to)
 	}
+	if w.spec.IsTwin(to) {
+		w.Tally.ToTwins++
+	}
 	return message
 }
 

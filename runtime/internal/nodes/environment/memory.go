@@ -25,7 +25,8 @@ func (w *World) weigh() {
 	held := liveHeap() - min(w.heapBefore, liveHeap())
 	w.Tally.Full = w.Tally.Full || held > fullHeap
 	if held > mostHeap && w.pace.TakesTime() {
-		if w.network.links.InFlight() >= leastInStorm { // large messages use up the memory before they fill a link
+		// Large messages use up the memory before they fill a link. With twins, even an exchange of one message doubles.
+		if w.network.links.InFlight() >= leastInStorm && w.spec.Twins == 0 {
 			w.failIfMultiplying()
 		}
 		w.endWithoutVerdict("its messages and records took more than 256 MB")

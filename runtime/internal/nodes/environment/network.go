@@ -79,14 +79,14 @@ func (w *World) send(from, to int, message any) {
 	w.history.taken.after = w.history.cause
 	w.history.taken.lies = nil
 	if w.spec.Faulty.Has(from) {
-		if isOpenToLies(message) && w.machines[from].floods(to) {
+		if w.isSilentTwin(from) || isOpenToLies(message) && w.machines[from].floods(to) {
 			return
 		}
 		if from != to && isOpenToLies(message) {
 			w.post(from, to, message)
 			return
 		}
-	} else if w.recovery.traffic != nil {
+	} else if w.recovery.traffic != nil && !w.spec.IsTwin(to) {
 		w.countSend(from, message)
 	}
 	w.transmit(from, to, message)

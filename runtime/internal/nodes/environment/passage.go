@@ -48,7 +48,7 @@ func (w *World) match(p *ijon.Passage, node int) {
 	if w.over || !(ijon.Run{}).Awaits(p.Place) {
 		return
 	}
-	p.Moment, p.Node = w.passages.moment, nodeValues[node]
+	p.Moment, p.Node = w.passages.moment, nodeValues[w.spec.Identity(node)]
 	v := ijon.Run{}.Match(p, func(a ijon.Advance) {
 		if a.Distance == 0 && ijon.Tracing() {
 			w.noteStage(a, *p, node)
@@ -84,9 +84,9 @@ func (w *World) noteRequest(place ijon.ID, node int, id uint64) {
 // notePartition reports that the links between two sides have been cut.
 func (w *World) notePartition(one, other course.Set) {
 	smaller := one | other
-	if one.Len() < other.Len() {
+	if a, b := w.spec.Count(one), w.spec.Count(other); a < b {
 		smaller = one
-	} else if other.Len() < one.Len() {
+	} else if b < a {
 		smaller = other
 	}
 	w.passages.cutOff |= smaller

@@ -28,6 +28,7 @@ type Tally struct {
 	Came      []Arrival  // the triggers that have come, in order
 
 	Messages int               // messages that have arrived
+	ToTwins  int               // those among them that are the copies for twins
 	Tasks    int               // calls of a node: starts, messages, requests and timers
 	Events   int               // steps that have begun
 	Faults   [course.Verbs]int // faults that have had an effect, by verb

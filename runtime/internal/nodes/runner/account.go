@@ -23,7 +23,7 @@ func (r *Runner) countRun(v *sim.Violation) {
 	sum := r.account.Nodes
 	tally := &r.world.Tally
 	sum.Decisions += uint64(tally.Decisions)
-	sum.Messages += uint64(tally.Messages)
+	sum.Messages += uint64(tally.Messages - tally.ToTwins)
 	if tally.Away {
 		sum.Away++
 	}
