@@ -147,6 +147,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planMutants(); err != nil {
 		return err
 	}
+	prog.planSenders()
 	prog.planDeterminism()
 	if err := prog.planWords(); err != nil {
 		return err

@@ -29,7 +29,8 @@ const (
 	Replay          = Lies(course.Replays)         // a message of the liar is sent again, to any node
 	Forwarding      = Lies(course.Forwarding)      // a message that the liar has received is sent on
 	Twins           = Lies(course.Twins)           // a second instance of the liar has the same ID
-	Impersonation   = Lies(course.Impersonation)   // a message names another node as its sender
+	OtherAuthor     = Lies(course.OtherAuthor)     // a message names another node as its author, but comes from the liar
+	Impersonation   = Lies(course.Impersonation)   // a message arrives as one of another node
 )
 
 // Sealed names, by a value of each, the types that a liar may copy or drop but never edits, such as signatures and

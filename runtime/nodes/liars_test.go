@@ -299,20 +299,79 @@ func searchGossips(t *testing.T, runs int, lies Lies, isSigned bool, receive fun
 	return failed
 }
 
-func TestTheSenderStaysTrue(t *testing.T) {
-	receive := func(g *gossip, from int, l letter) {
-		if l.From != from || l.Stamp != nil && l.Stamp.By != from {
-			g.Violated("the sender is true", "%v from %d", l, from)
+func TestWhenALiarNamesAnotherAuthor(t *testing.T) {
+	const all = Lies(course.DefaultLies)
+	for _, test := range []struct {
+		name     string
+		use      ijon.SenderUse // as an instrumented Receive reports it
+		lies     Lies
+		isSigned bool
+		does     bool
+	}{
+		{"the sender is read", ijon.ReadsSender, all, false, true},
+		{"and nothing is forwarded", ijon.ReadsSender, all &^ Forwarding, false, true},
+		{"the lie is off", ijon.ReadsSender, all &^ OtherAuthor, false, false},
+		{"the sender is ignored", ijon.IgnoresSender, all, false, false},
+		{"its use is unknown", 0, all, false, false},
+		{"signatures", ijon.IgnoresSender, all, true, true},
+		{"signatures that do not show the author", ijon.ReadsSender, all &^ Forwarding, true, false},
+		{"impersonation", ijon.IgnoresSender, OffByOne | Impersonation, false, true},
+	} {
+		failed := searchGossips(t, 400, test.lies, test.isSigned, func(g *gossip, from int, l letter) {
+			ijon.NoteSender(test.use)
+			ijon.NoteSender(ijon.ReadsSender) // a function of the library, which does not count
+			isForwarded := test.does && l.Stamp != nil && l.Stamp.By == l.From
+			if !isForwarded && (l.From != from || l.Stamp != nil && l.Stamp.By != from) {
+				g.Violated("the author is the sender", "%v from %d", l, from)
+			}
+		})
+		if failed > 0 != test.does {
+			t.Errorf("%s: %d runs name another author", test.name, failed)
 		}
 	}
-	if failed := searchGossips(t, 1000, Lies(course.DefaultLies), false, receive); failed > 0 {
-		t.Errorf("%d runs name another sender", failed)
+}
+
+func TestATwinIsCountedOnce(t *testing.T) {
+	const twins = "set twins = true; "
+	// In ten seconds a node sends 20 pings, and answers as many.
+	pinging := func(most int) func(*Cluster[*gossip, letter]) {
+		return func(c *Cluster[*gossip, letter]) {
+			c.Liars = 1
+			c.Quiet(most, 10*time.Second)
+			c.Start = func(env *Env[letter]) *gossip {
+				env.Every(time.Second, func() { env.Broadcast(letter{Round: 1}) })
+				return &gossip{env, func(g *gossip, from int, l letter) {
+					g.Agree("alive", 0, 0)
+					if l.Round == 1 {
+						g.Send(from, letter{})
+					}
+				}}
+			}
+		}
 	}
-	if failed := searchGossips(t, 1000, Lies(course.DefaultLies)&^Forwarding, true, receive); failed > 0 {
-		t.Errorf("with signatures, %d runs name another sender", failed)
+	if got := playOn(t, pinging(40), "set faulty = c; "+twins+"heal"); got != "" {
+		t.Errorf("within c.Quiet: %s", got)
 	}
-	if searchGossips(t, 200, Lies(course.AllLies), false, receive) == 0 {
-		t.Error("with Impersonation, no run names another sender")
+	if got := playOn(t, pinging(39), "set faulty = c; "+twins+"heal"); !strings.Contains(got, "still sends 40 messages") {
+		t.Errorf("beyond c.Quiet: %q", got)
+	}
+
+	// Each node returns what it gets, and the honest ones also tell each other. Only twins make that grow.
+	echoing := func(c *Cluster[*gossip, letter]) {
+		c.Nodes, c.Liars = 7, 2
+		c.Start = func(env *Env[letter]) *gossip {
+			env.Broadcast(letter{Round: 1})
+			return &gossip{env, func(g *gossip, from int, l letter) {
+				g.Agree("alive", 0, 0)
+				if l.Round == 1 {
+					g.Send(from, l)
+					g.Send((g.ID+1)%5, letter{})
+				}
+			}}
+		}
+	}
+	if got := playOn(t, echoing, "set faulty = f+g; "+twins+"after 1s: wait"); got != "" {
+		t.Errorf("an echo: %s", got)
 	}
 }
 

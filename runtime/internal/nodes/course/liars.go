@@ -21,6 +21,7 @@ const (
 	Replays
 	Forwarding
 	Twins
+	OtherAuthor
 	Impersonation
 
 	DefaultLies = Impersonation - OffByOne

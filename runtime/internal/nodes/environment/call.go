@@ -50,6 +50,7 @@ func (p *Process) receiveCall(from int, m *callMessage) {
 		if p.handle == nil {
 			response.err = fmt.Errorf("node %s has not called env.Serve", course.Name(p.ID()))
 		} else {
+			p.machine.w.watchSender()
 			response.body, response.err = p.handle(from, m.body)
 		}
 		p.Send(from, &response)

@@ -61,6 +61,7 @@ func (p *Process) receive(from int, message any) {
 	case isResponse, isCall && (hasStarted || p.handle != nil): // c.Start may already make and serve calls
 		p.receiveCall(sender, call)
 	case hasStarted:
+		p.machine.w.watchSender()
 		p.machine.w.spec.Receive(p.machine.node, sender, message)
 	default: // Process.do passes it on when c.Start returns
 		p.early = append(p.early, task{from: from, message: message})

@@ -5,7 +5,9 @@ package environment
 import (
 	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 )
 
@@ -34,6 +36,9 @@ func (w *World) remember(message any, sender int, wasSent, isTrue bool) (kind st
 	l := &w.liars
 	if len(l.known) == mostKnown {
 		l.known = slices.Delete(l.known, 0, mostKnown/2)
+	}
+	if _, isDatagram := message.(*sockets.Packet); isDatagram { // whose address proves nothing
+		w.senderUse |= ijon.IgnoresSender
 	}
 	content, isDecoded := w.contentOf(message)
 	k := Known{Earlier: tamper.Earlier{Content: content, IsTrue: isTrue}, Sender: w.spec.Identity(sender), WasSent: wasSent, message: message}

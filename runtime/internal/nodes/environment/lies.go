@@ -79,6 +79,27 @@ func isOpenToLies(message any) bool {
 	return !isPacket || p.IsDatagram()
 }
 
+// watchSender is called before a function of the harness gets a message and its sender.
+func (w *World) watchSender() {
+	if w.spec.HasLiars {
+		ijon.Run{}.WatchSender(&w.senderUse)
+	}
+}
+
+// IsSigned reports whether the messages of the harness have signatures.
+func (s *Spec) IsSigned() bool { return s.Sign != nil || len(s.Sealed) > 0 }
+
+// MayNameOthers reports whether a liar may name another node as the author of a message. A receiver needs a way to find
+// that out: a signature, or else the true sender. A harness with signatures turns Forwarding off if they do not show
+// the author.
+func (w *World) MayNameOthers(spec *Spec) bool {
+	canTell := w.senderUse == ijon.ReadsSender
+	if spec.IsSigned() {
+		canTell = spec.Faults&course.Forwarding != 0
+	}
+	return canTell && spec.Faults&course.OtherAuthor != 0 || spec.Faults&course.Impersonation != 0
+}
+
 // post puts a message of a faulty node into the outbox.
 func (w *World) post(from, to int, message any) {
 	l := &w.liars

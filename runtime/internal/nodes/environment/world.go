@@ -38,6 +38,8 @@ type World struct {
 	listener  ijon.Listener
 	places
 
+	senderUse ijon.SenderUse // of the functions that have got messages in any run
+
 	HasDecoded  bool  // c.Decode has read a message in any run
 	DecodeError error // its latest error
 

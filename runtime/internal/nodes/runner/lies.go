@@ -65,10 +65,11 @@ func (r *Runner) listFields() {
 	if err := r.world.DecodeError; err != nil {
 		sum.DecodeError = err.Error()
 	}
+	spec := r.world.Spec()
 	sum.MoreFields = r.world.Catalog.IsFull
 	for _, f := range r.world.Catalog.Fields {
 		count := *r.fieldCount(f.Kind + "." + f.Path)
-		count.MayChange = !f.NamesSender || count.Changed > 0
+		count.MayChange = !f.NamesSender || count.Changed > 0 || spec != nil && r.world.MayNameOthers(spec)
 		sum.Fields = append(sum.Fields, count)
 	}
 	clear(r.fields)

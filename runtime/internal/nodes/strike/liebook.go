@@ -126,20 +126,19 @@ func (s *Search) weightOf(l *lieStats, spec *environment.Spec) float64 {
 	return max(weight, leastWeight)
 }
 
-// mayTell reports whether the harness allows a lie. Unless it allows impersonation, no lie may name another sender. With
-// signatures, a liar can still pass on what another node has signed.
+// mayTell reports whether the harness allows a lie. A liar that may name no other author can still pass on what
+// another node has signed.
 func (s *Search) mayTell(l *lieStats, spec *environment.Spec) bool {
 	step := course.Step{Verb: l.Verb, Lie: &scenario.Lie{Field: l.field, To: l.To}}
 	if spec.Faults&step.Needs(spec.Nodes) == 0 || s.model != nil && !slices.Contains(s.model.lies, l.lieKey) {
 		return false
 	}
-	if spec.Faults&course.Impersonation != 0 || s.model != nil {
+	if s.world.MayNameOthers(spec) || s.model != nil {
 		return true
 	}
 	switch {
 	case l.Verb == course.Forward:
-		isSigned := spec.Sign != nil || len(spec.Sealed) > 0
-		return isSigned || !s.world.Catalog.HoldsSender(l.kind, "")
+		return spec.IsSigned() || !s.world.Catalog.HoldsSender(l.kind, "")
 	case l.Verb == course.Change:
 		return !l.of.NamesSender && !(l.of.IsStruct && s.world.Catalog.HoldsSender(l.kind, l.field))
 	case l.Verb == course.Omit: // protobuf reads a missing number as 0, which is a node too
