@@ -30,6 +30,7 @@ func start(env *nodes.Env[*pb.Message]) *node {
 	n := &node{env: env, wal: nodes.Open[record](env, "wal"), storage: raft.NewMemoryStorage()}
 	members := &pb.SnapshotMetadata{ConfState: &pb.ConfState{Voters: []uint64{1, 2, 3}}}
 	must(n.storage.ApplySnapshot(&pb.Snapshot{Metadata: members}))
+	n.wal.Sync() // a killed process may have left records that are not synced
 	for _, r := range n.wal.Records() {
 		n.load(r)
 	}

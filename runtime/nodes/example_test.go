@@ -18,6 +18,7 @@ type replica struct {
 
 func startReplica(env *nodes.Env[[]uint64]) *replica {
 	r := &replica{env: env, wal: nodes.Open[uint64](env, "wal")}
+	r.wal.Sync() // a process that was killed may have left records that are not synced
 	for _, value := range r.wal.Records() {
 		r.apply(value)
 	}

@@ -9,7 +9,8 @@ import (
 )
 
 // A File is a list of records on a node's disk, like a write-ahead log. A record is written whole or not at all.
-// A crash may lose records that are not synced, from the end. To store one value, append each version of it.
+// A power cut may lose records that are not synced, from the end. That includes those of a process that was killed
+// before, so sync what a start finds before acting on it. To store one value, append each version of it.
 type File[T any] struct {
 	process *environment.Process
 	file    *environment.File
@@ -18,6 +19,7 @@ type File[T any] struct {
 // Open returns the node's file of the given name, which is empty at the node's first start:
 //
 //	wal := nodes.Open[record](env, "wal")
+//	wal.Sync()
 //	for _, r := range wal.Records() {
 //		n.replay(r)
 //	}
@@ -28,7 +30,7 @@ func Open[T, M any](env *Env[M], name string) *File[T] {
 // Append adds a deep copy of a record.
 func (f *File[T]) Append(record T) { f.process.Append(f.file, record) }
 
-// Sync makes all records of the file survive a crash. It takes time, during which the node's other goroutines run.
+// Sync makes all records of the file survive a power cut. It takes time, during which the node's other goroutines run.
 func (f *File[T]) Sync() { f.process.Sync(f.file) }
 
 // Records returns deep copies of the records, oldest first.

@@ -170,6 +170,9 @@ func TestRulesOfCrashes(t *testing.T) {
 	})
 	testRules(t, []rule{
 		{"kill", nil, written + "kill a", "a loads [1 2 3]"},
+		{"a kill is no sync", nil, written + "kill a for 0s; powercut a", "a loads [1 2 3]; a loads [1]"},
+		{"a sync after a kill", nil, written + "kill a for 0s; do sync on a; powercut a", "a loads [1 2 3]; a loads [1 2 3]"},
+		{"what survives a power cut stays", nil, written + "powercut a for 0s, losing tail; powercut a", "a loads [1 2]; a loads [1 2]"},
 		{"power cut", nil, written + "powercut a", "a loads [1]"},
 		{"tail", nil, written + "powercut a, losing tail", "a loads [1 2]"},
 		{"before the write", commit, "kill a, before 1st write; do x on a", ""},

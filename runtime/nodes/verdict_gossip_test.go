@@ -51,6 +51,7 @@ type gossipNode struct {
 func (v variant) startGossip(env *Env[[]int]) *gossipNode {
 	n := &gossipNode{variant: v, env: env, counts: make([]int, v.nodes), silent: make([]int, v.nodes)}
 	n.file = Open[int](env, "count")
+	v.sync(n.file)
 	for _, count := range n.file.Records() {
 		n.counts[env.ID] = count
 	}

@@ -59,6 +59,7 @@ type leaseNode struct {
 
 func (v variant) startLease(env *Env[leaseMessage]) *leaseNode {
 	n := &leaseNode{variant: v, env: env, now: env.Now, file: Open[int](env, "leases")}
+	v.sync(n.file)
 	n.leases = len(n.file.Records())
 	n.grantedUntil = env.Now().Add(v.timeout) // a lease from before the crash may still run
 	if v.bug == countsTicks {

@@ -75,6 +75,9 @@ func (v variant) startPaxos(env *Env[any]) *paxosNode {
 	n.voteFile = Open[paxosVote](env, "votes")
 	n.ballotFile = Open[int](env, "ballots")
 	n.logFile = Open[uint64](env, "log")
+	v.sync(n.voteFile)
+	v.sync(n.ballotFile)
+	v.sync(n.logFile)
 	for _, vote := range n.voteFile.Records() {
 		n.votes[vote.slot] = vote
 	}

@@ -52,6 +52,7 @@ var primaryFamily = family{
 	bugs: []bug{
 		{missingSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
 		{sendBeforeSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
+		{trustsRecords, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
 		{noRetransmission, "every member makes progress", Loss | Reordering | Crash, []course.Verb{course.Lose}},
 		{skipsDecision, "no decision is lost", Loss | Reordering | Crash, []course.Verb{course.Lose}},
 		{name: ignoresRequests, check: "requests are answered"},
@@ -70,6 +71,9 @@ type primaryNode struct {
 
 func (v variant) startPrimary(env *Env[primaryMessage]) *primaryNode {
 	n := &primaryNode{variant: v, env: env, file: Open[primaryMessage](env, "log")}
+	if v.bug != trustsRecords {
+		v.sync(n.file)
+	}
 	for _, m := range n.file.Records() {
 		n.apply(m)
 	}

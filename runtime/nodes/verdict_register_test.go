@@ -56,6 +56,7 @@ type registerNode struct {
 func (v variant) startRegister(env *Env[registerMessage]) *registerNode {
 	n := &registerNode{variant: v, env: env, versions: map[string]registerVersion{}, calls: map[uint64]*registerCall{}}
 	n.file = Open[registerMessage](env, "versions")
+	v.sync(n.file)
 	for _, m := range n.file.Records() {
 		n.versions[m.key] = m.version
 	}

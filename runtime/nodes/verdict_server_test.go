@@ -109,6 +109,7 @@ func (v variant) startServer(env *Env[serverMessage]) *server {
 
 func (s *server) openRecords() []uint64 {
 	file := Open[uint64](s.env, "log")
+	s.sync(file)
 	s.store = func(values []uint64) error {
 		for _, v := range values {
 			file.Append(v)

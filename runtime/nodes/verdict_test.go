@@ -58,6 +58,7 @@ type bugName string
 const (
 	noBug            bugName = "no bug"
 	missingSync      bugName = "missing sync"
+	trustsRecords    bugName = "no sync after a kill"
 	sendBeforeSync   bugName = "send before sync"
 	smallQuorum      bugName = "small quorum"
 	needsAllNodes    bugName = "needs all nodes"

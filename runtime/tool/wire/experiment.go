@@ -129,6 +129,7 @@ const (
 
 	// Of nodes:
 	PointPreempted = "preempted" // a goroutine is preempted in the function Name, for the first time
+	PointKilled    = "killed"    // the process of Machine has ended, and its disk has lost nothing
 	PointLost      = "lost"      // the crash of Machine has lost some change in its env.Dir
 )
 

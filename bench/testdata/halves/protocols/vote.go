@@ -35,6 +35,9 @@ func (d *draw) startVoter(env *nodes.Env[ballot]) *voter {
 	v := &voter{draw: d, env: env, wal: nodes.Open[int](env, "wal"), vote: nobody, voters: map[int]bool{}}
 	for _, v.vote = range v.wal.Records() {
 	}
+	if stage == withFix && v.vote != nobody { // a killed process may not have synced it
+		v.wal.Sync()
+	}
 	if d.has("one-restart") && v.vote != nobody { // it empties the log that it has read
 		v.wal.Append(nobody)
 		v.wal.Sync()

@@ -92,7 +92,7 @@ func hint(iface string, m *types.Func) string {
 	case returns(func(t types.Type) bool { return gocode.Is[*types.Chan](t) }):
 		return "return a channel of the node, and fill it in Receive, from env.Serve or from env.Listen"
 	case storageName.MatchString(iface):
-		return "keep the data in a file of nodes.Open: Append and Sync to write, Records after a crash"
+		return "keep the data in a file of nodes.Open: Append and Sync to write, Sync and Records at a start"
 	case applyName.MatchString(m.Name()):
 		return "report each entry with env.Decide"
 	case restoreName.MatchString(m.Name()):

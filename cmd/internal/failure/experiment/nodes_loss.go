@@ -22,27 +22,44 @@ type change struct {
 
 	// isSynced is set if that sync has probably ended. The trail does not show when a slow one does.
 	isSynced bool
+
+	isInherited bool // its process has ended without that sync, and without a loss
 }
 
 // changesBefore returns the changes of the node whose power cut is the mark at an index of the trail, the latest first.
 func changesBefore(p *wire.Played, mark int) (all []change) {
 	cut := p.Trail[mark]
-	calls := cause.CallsOf(cut.Machine, p.Trail[:mark])
+	calls := ordered.Filter(p.Trail[:mark], func(c wire.Point) bool { return c.Machine == cut.Machine && (c.Number != 0 || isKill(c)) })
 	for i, call := range slices.Backward(calls) {
 		isRepeated := slices.ContainsFunc(all, func(c change) bool { return c.Name == call.Name && c.OfName == call.OfName })
 		if call.Kind != "write" || call.Name == "" || isRepeated {
 			continue
 		}
 		c := change{Point: call, later: calls[i+1:]}
-		// As on ext4, the sync of any file makes a directory entry durable.
-		if n := slices.IndexFunc(c.later, func(s wire.Point) bool { return s.Kind == "sync" && (call.OfName || s.Name == call.Name) }); n >= 0 {
-			c.sync = &c.later[n]
-			isInterrupted := n == len(c.later)-1 && slices.Equal(p.CallersOf(*c.sync), p.CallersOf(cut))
-			c.isSynced = !isInterrupted
-		}
+		c.findSync(p, cut)
 		all = append(all, c)
 	}
 	return all
+}
+
+func isKill(p wire.Point) bool { return p.Kind == wire.PointKilled }
+
+// findSync looks for the sync of a change before the power cut. One that a kill may have interrupted does not count.
+func (c *change) findSync(p *wire.Played, cut wire.Point) {
+	for i, call := range c.later {
+		c.isInherited = c.isInherited || isKill(call)
+		// As on ext4, the sync of any file makes a directory entry durable.
+		if call.Kind != "sync" || !c.OfName && call.Name != c.Name {
+			continue
+		}
+		rest := c.later[i+1:]
+		if len(rest) > 0 && isKill(rest[0]) {
+			continue
+		}
+		c.sync = &c.later[i]
+		c.isSynced = len(rest) > 0 || !slices.Equal(p.CallersOf(call), p.CallersOf(cut))
+		return
+	}
 }
 
 // rank orders the changes that are tried. Data comes before directory entries, because to lose a rename is also to lose
@@ -136,6 +153,8 @@ func (q *inquiry) hasTail(step int, file string) bool {
 func (c change) describe(to *Cause, p *wire.Played) {
 	to.Places = []Place{placeAt(p, c.Point, "lost", callWords(c.Point))}
 	switch {
+	case c.isInherited && c.sync == nil:
+		to.Sentence = fmt.Sprintf("a power cut of %s has to lose a change of %s from before its restart, which neither start has synced", c.Machine, c.Name)
 	case c.sync != nil:
 		to.Sentence = fmt.Sprintf("node %s has to lose power after it %s, and before it has synced that", c.Machine, callWords(c.Point))
 		to.Places = append(to.Places, placeAt(p, *c.sync, "would sync", callWords(*c.sync)))

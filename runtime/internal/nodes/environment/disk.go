@@ -15,6 +15,7 @@ type File struct {
 	name    string
 	records []any
 	synced  int // how many of the records survive a power cut
+	found   int // how many the latest crash has left, until the next sync
 }
 
 // A disk has the files of a machine. The spare capacity of the slice keeps the emptied files of earlier runs, which
@@ -28,11 +29,15 @@ func (d *disk) erase() {
 	*d = (*d)[:0]
 }
 
-// crash drops the unsynced records that a crash loses, and returns their number. The remaining records count as synced.
+// crash drops the unsynced records that a crash loses, and returns their number. What survives a power cut is on the
+// disk. After a kill it is still only in the page cache.
 func (d *disk) crash(c course.Crash, seed uint64) (lost int) {
 	for _, f := range *d {
 		kept := len(f.records)
 		switch {
+		case c.Loses == course.LosesNothing:
+			f.found = kept
+			continue
 		case c.File != "" && c.File != f.name:
 		case c.Loses == course.LosesAll:
 			kept = f.synced
@@ -57,7 +62,22 @@ func (f *File) drawKept(seed uint64) int {
 
 func (f *File) truncate(n int) {
 	f.records = slices.Delete(f.records, n, len(f.records))
-	f.synced = n
+	f.synced, f.found = n, n
+}
+
+// noteTrust is called when c.Start has returned.
+func (m *machine) noteTrust() {
+	m.w.TrustsRecords = m.w.TrustsRecords || slices.ContainsFunc(m.disk, func(f *File) bool { return f.found > 0 })
+}
+
+// Exposed returns the nodes that serve with records which a killed process has left unsynced.
+func (w *World) Exposed() (nodes course.Set) {
+	for id := range w.machines {
+		if m := &w.machines[id]; m.serves() && slices.ContainsFunc(m.disk, func(f *File) bool { return f.found > f.synced }) {
+			nodes |= course.Only(id)
+		}
+	}
+	return nodes
 }
 
 // Open returns a file of the node, which is empty if it is new.
@@ -97,7 +117,7 @@ func (p *Process) Sync(f *File) {
 	if p.survives(course.Sync, f) {
 		written := len(f.records)
 		p.awaitSync(f.name)
-		f.synced = max(f.synced, written)
+		f.synced, f.found = max(f.synced, written), 0
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A machine hosts one node. Its clock and its disk outlast a crash.
@@ -174,6 +175,9 @@ func (m *machine) crash(c course.Crash) {
 		m.traceCrash(c, lost, losses)
 	}
 	m.noteCrash(c)
+	if c.Loses == course.LosesNothing {
+		m.w.addPoint(m.id, wire.Point{Kind: wire.PointKilled})
+	}
 	p.endSockets(c)
 	p.ended = true
 	m.process = nil

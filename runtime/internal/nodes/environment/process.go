@@ -216,6 +216,7 @@ func (p *Process) do(t *task) {
 		if !p.ended {
 			m.node = node
 			m.hasStarted = true
+			m.noteTrust()
 		}
 		for _, t := range p.early {
 			p.receive(t.from, t.message)

@@ -38,7 +38,8 @@ type World struct {
 	listener  ijon.Listener
 	places
 
-	senderUse ijon.SenderUse // of the functions that have got messages in any run
+	senderUse     ijon.SenderUse // of the functions that have got messages in any run
+	TrustsRecords bool           // in any run, a start has returned without a sync of the records that it has found
 
 	HasDecoded  bool  // c.Decode has read a message in any run
 	DecodeError error // its latest error

@@ -316,7 +316,7 @@ func (s *Search) Next() {
 		s.run.ended = true
 		return
 	}
-	c.Steps = s.appendLiars(s.appendOwed(c.Steps))
+	c.Steps = s.appendLiars(s.appendOwed(s.appendDoubleCrash(c.Steps)))
 	for len(c.Steps) == taken { // draw again until the harness allows a step
 		if s.run.isMild {
 			c.Steps = s.appendMild(c.Steps)

@@ -42,6 +42,28 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 	return append(steps, next)
 }
 
+// appendDoubleCrash seeks the bugs of nodes that act on records without syncing them after a restart. Those need a kill
+// between a write and its sync, and later a power cut of the same node, which the mixture seldom draws together.
+func (s *Search) appendDoubleCrash(steps []course.Step) []course.Step {
+	const killShare, cutChance = 0.05, 0.1 // of the runs, and at each step
+	if !s.world.TrustsRecords || s.run.isMild {
+		return steps
+	}
+	next := course.Step{Verb: course.Kill}
+	switch exposed := s.world.Exposed(); {
+	case len(steps) == 0 && s.chance(killShare):
+		next.Nodes = s.oneNodeOf(course.AllOf(s.setup().Nodes))
+		next.Crash = course.Crash{Restart: true, Loses: course.LosesNothing, Before: course.Sync, Nth: oneOf(s.random, 1, 1, 2, 3)}
+	case exposed != 0 && s.chance(cutChance):
+		next.Nodes = s.oneNodeOf(exposed)
+		next.Crash = course.Crash{Restart: true, Loses: course.LosesAll}
+	}
+	if next.Nodes == 0 || !s.allows(&next) {
+		return steps
+	}
+	return append(steps, next)
+}
+
 // drawEvent decodes an event of a kind from random bytes, and adapts its step to the mixture.
 func (s *Search) drawEvent(kind int) course.Step {
 	bits := s.RNG.Next()

@@ -48,6 +48,7 @@ func (p protocol) start(env *nodes.Env[message]) *node {
 		lock.Append(true)
 		lock.Sync()
 	}
+	n.file.Sync()
 	n.apply(n.file.Records()...)
 	switch {
 	case p.bug == "sends-once":
