@@ -25,7 +25,8 @@ type Code struct {
 	starts   []start
 	files    []source
 
-	variables map[string]*variable
+	variables    map[string]*variable
+	lastingTimes map[token.Pos]bool // the ends of the names time.Now whose result all runs share; see noteLastingTimes
 
 	// These go by [typeKey].
 	writtenTypes  map[string]bool // the references through which any code writes
@@ -68,7 +69,8 @@ func NewCode(isUtility func(path string) bool) *Code {
 	return &Code{
 		isUtility: isUtility, packages: map[string]bool{}, funcs: map[string]*function{},
 		users: map[string][]string{}, values: map[*types.Var]ast.Expr{},
-		variables: map[string]*variable{}, writtenTypes: map[string]bool{}, comparedTypes: map[string]bool{},
+		variables: map[string]*variable{}, lastingTimes: map[token.Pos]bool{},
+		writtenTypes: map[string]bool{}, comparedTypes: map[string]bool{},
 	}
 }
 

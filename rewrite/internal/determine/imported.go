@@ -67,9 +67,12 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	case "time.Now":
 		if !e.RealClock {
 			h := earlyTime
-			// A time.Time from outside a run counts as the start of each run, so it is mostly harmless.
+			// A real time.Time from outside a run counts as the start of each run, so it is mostly harmless.
 			// A number that was taken from it, as by time.Now().Unix(), cannot be corrected like that.
 			h.Doubtful = !e.isTakenApart(x)
+			if e.code != nil && e.code.lastingTimes[x.End()] {
+				return e.declareNext("var NAME = " + place(h) + ".Lasting()")
+			}
 			return place(h) + ".Now"
 		}
 	case "time.Since", "time.Until", "time.Sleep":

@@ -38,7 +38,7 @@ func (e *editor) editMethodUse(sel *ast.SelectorExpr, s *types.Selection) {
 		} else {
 			e.markHazard(sel, realOrder.named(types.ExprString(sel)))
 		}
-	case "(time.Time).Sub", "(time.Time).After", "(time.Time).Before", "(time.Time).Compare":
+	case "(time.Time).Add", "(time.Time).Sub", "(time.Time).After", "(time.Time).Before", "(time.Time).Compare":
 		if !e.RealClock && e.canNameReceiver(s) {
 			e.wrapReceiver(sel, s, "Time", foreignTime)
 		}

@@ -98,6 +98,7 @@ func (s start) analyze() {
 	if s.guard == nil && !pos.IsValid() {
 		return
 	}
+	s.noteLastingTimes()
 	e := s.effects()
 	guards := s.guards(e)
 	if pos.IsValid() {
@@ -125,6 +126,21 @@ func (s start) analyze() {
 	}
 }
 
+// noteLastingTimes records where a sync.Once of the harness calls time.Now. It gets a time before the first run, which
+// is the same in every process.
+func (s start) noteLastingTimes() {
+	c := s.Package.code
+	mayRunAgain := func(v *types.Var) bool { return !c.variable(v).ofHarness || c.variable(v).changes }
+	if s.guard == nil || s.lazy || slices.ContainsFunc(s.statesIn(s.guard), mayRunAgain) {
+		return
+	}
+	for id := range gocode.Nodes[*ast.Ident](s.code) {
+		if fn, ok := s.Info.Uses[id].(*types.Func); ok && fn.FullName() == "time.Now" {
+			c.lastingTimes[id.End()] = true
+		}
+	}
+}
+
 // The effects of a start include those of the functions that it calls.
 type effects struct {
 	named, written []*variable
@@ -148,7 +164,9 @@ func (v *variable) holdsDraw() bool {
 	var e effects
 	if v.value != nil {
 		for id := range gocode.Nodes[*ast.Ident](v.value) {
-			e.noteUse(v.owner.code, v.owner.Info.Uses[id])
+			if !v.owner.code.lastingTimes[id.End()] {
+				e.noteUse(v.owner.code, v.owner.Info.Uses[id])
+			}
 		}
 	}
 	return e.readsChance && hasOnce(v.typ)
@@ -176,7 +194,7 @@ func (s start) effects() (e effects) {
 			}
 		}
 		e.callsOnce = e.callsOnce || p.calls(n, "(*sync.Once).Do")
-		if id, ok := n.(*ast.Ident); ok {
+		if id, ok := n.(*ast.Ident); ok && !c.lastingTimes[id.End()] {
 			e.noteUse(c, p.Info.Uses[id])
 		}
 		if p.calls(n, "math/rand.New", "math/rand/v2.New") {

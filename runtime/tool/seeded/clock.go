@@ -11,7 +11,11 @@ import (
 
 // Now replaces time.Now.
 func (p *Place) Now() time.Time {
-	if !p.inRun() {
+	if !draw.On() {
+		if now, ok := draw.Early(0); ok {
+			return now
+		}
+		p.cause.Ran() // later runs may depend on the value
 		return time.Now()
 	}
 	if draw.Scheduled() { // the node's goroutines are simulated, and so is time.Now
@@ -20,13 +24,32 @@ func (p *Place) Now() time.Time {
 	return p.stream.Now()
 }
 
+// Lasting returns what replaces time.Now in a sync.Once of the harness. Its value serves all later runs, so it has to
+// lie before each of them. Call it while the package is initialized.
+func (p *Place) Lasting() func() time.Time {
+	if now, ok := draw.Early(0); ok {
+		return func() time.Time { return now }
+	}
+	return p.Now
+}
+
+// nowFor returns the time outside a run, by the clock from which t comes.
+func nowFor(t time.Time) time.Time {
+	if !draw.IsReal(t) {
+		if now, ok := draw.Early(0); ok {
+			return now
+		}
+	}
+	return time.Now()
+}
+
 // Since replaces time.Since.
 func (p *Place) Since(t time.Time) time.Duration {
 	if draw.Scheduled() {
 		return p.Time(time.Now()).Sub(t)
 	}
 	if !draw.On() {
-		return time.Since(t)
+		return nowFor(t).Sub(t)
 	}
 	return p.stream.Now().Sub(p.fromReal(t))
 }
@@ -37,7 +60,7 @@ func (p *Place) Until(t time.Time) time.Duration {
 		return p.Time(t).Sub(time.Now())
 	}
 	if !draw.On() {
-		return time.Until(t)
+		return t.Sub(nowFor(t))
 	}
 	return p.fromReal(t).Sub(p.stream.Now())
 }
@@ -56,13 +79,21 @@ func (p *Place) fromReal(t time.Time) time.Time {
 	return own
 }
 
-// Time wraps t, to replace its methods Sub, After, Before and Compare. The run's clock is decades ahead of the real
+// Time wraps t, to replace its methods Add, Sub, After, Before and Compare. The run's clock is years from the real
 // clock, so a real time has to be converted before it is compared with a time of the run.
 func (p *Place) Time(t time.Time) instant { return instant{p, t} }
 
 type instant struct {
 	place *Place
 	t     time.Time
+}
+
+// Add counts a real time from before the run as its start, as Sub does.
+func (i instant) Add(d time.Duration) time.Time {
+	if start, ok := draw.StartFor(i.t); ok {
+		return start.Add(d)
+	}
+	return i.t.Add(d)
 }
 
 func (i instant) Sub(u time.Time) time.Duration { return time.Time.Sub(i.onOneClock(u)) }
@@ -91,6 +122,7 @@ func (p *Place) Deadline(t time.Time) time.Time {
 	if draw.KeepsTime() {
 		t = draw.ToReal(t)
 		p.Timer(time.Until(t))
+		return t
 	}
-	return t
+	return draw.EarlyToReal(t)
 }

@@ -16,6 +16,7 @@ const longestWait = time.Second
 // goroutines and timers need. Any other goroutine really sleeps, or a loop in the background would spin.
 func (p *Place) Sleep(d time.Duration) {
 	if !draw.KeepsTime() || !background.IsHarness() {
+		draw.Early(d)
 		time.Sleep(p.Timer(d))
 		return
 	}

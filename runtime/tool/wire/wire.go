@@ -24,12 +24,13 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // EnvConfig names the environment variable that holds a Config as JSON. A
 // test binary without it is an ordinary test binary.
-const EnvConfig = "IJONGO_CONFIG"
+const EnvConfig = draw.EnvConfig
 
 // EnvKnown names the environment variable with a regular expression for failures that are
 // known. Those of annotations and of a simulated cluster do not end the run.

@@ -49,6 +49,7 @@ func hook(f *testing.F, e Engine, config wire.Config) func(any) {
 		return f.Fuzz
 	}
 	return hosted(f, func(fn any, signature args.Signature) {
+		draw.EndEarly()
 		link := openLink()
 		defer link.close()
 		if config.Mode == wire.Describe {

@@ -55,6 +55,9 @@ func simWall() (sec int64, nsec int32, mono int64) {
 		// look at the clock, and fills the channel on the system stack.
 		mono = simClock.now
 	default:
+		if now, ok := simEarlyTime(); ok {
+			return now / 1e9, int32(now % 1e9), 0
+		}
 		return time_now()
 	}
 	if simHost.on { // a node's times have no monotonic reading, which would count from the start of the process
@@ -66,6 +69,20 @@ func simWall() (sec int64, nsec int32, mono int64) {
 	}
 	wall := simClock.epoch + mono - simClock.begin + gp.simOwn().skew
 	return wall / 1e9, int32(wall % 1e9), mono
+}
+
+// simReadEarly is the clock of a host of nodes before its first run. It is nil in most other programs, and is
+// described in runtime/internal/common/draw.
+//
+//go:linkname simReadEarly github.com/ijongo/ijongo/runtime/internal/goroutines.early
+var simReadEarly func(getenv func(string) string) (now int64, ok bool)
+
+// simEarlyTime reads that clock, if it is the caller's.
+func simEarlyTime() (now int64, ok bool) {
+	if gp := getg(); simReadEarly == nil || sim.asked || gp.sim != 0 || gp != gp.m.curg || gp.m.locks != 0 {
+		return 0, false
+	}
+	return simReadEarly(gogetenv)
 }
 
 // simSetDate sets the wall clock from IJONGO_DATE.

@@ -6,16 +6,21 @@ import _ "unsafe"
 // These functions have the names to which they link, and read the same clock as package time.
 
 //go:linkname simLinkedNanotime runtime.nanotime
-func simLinkedNanotime() int64 { return simNano() }
+func simLinkedNanotime() int64 {
+	if now, ok := simEarlyTime(); ok {
+		return now
+	}
+	return simNano()
+}
 
 //go:linkname simLinkedNanotime1 runtime.nanotime1
-func simLinkedNanotime1() int64 { return simNano() }
+func simLinkedNanotime1() int64 { return simLinkedNanotime() }
 
 //go:linkname simLinkedNow time.now
 func simLinkedNow() (sec int64, nsec int32, mono int64) {
 	sec, nsec, mono = simWall()
 	if mono == 0 { // simWall gives a node no monotonic reading
-		mono = simNano()
+		mono = sec*1e9 + int64(nsec)
 	}
 	return sec, nsec, mono
 }

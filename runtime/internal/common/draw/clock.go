@@ -16,7 +16,7 @@ var firstYear = time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // earlyYear replaces firstYear after [SetEarlyDates]. Its seconds fit an int32, it follows the epochs of common
 // generators of IDs, and it has passed, so the real clock never reaches it.
-var earlyYear = time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC)
+var earlyYear = time.Unix(0, earlyEpoch).UTC()
 
 var earlyDates atomic.Bool
 
@@ -37,12 +37,14 @@ type runClock struct {
 
 // StartOf returns the time at which the run with a seed begins.
 func StartOf(seed uint64) time.Time {
-	const year = 365 * 24 * time.Hour
-	first := firstYear
+	first, span := firstYear, 365*24*time.Hour
 	if earlyDates.Load() {
-		first = earlyYear
+		first = earlyYear.Add(time.Duration(early.elapsed.Load()))
+		if HasEarlyTime() {
+			span = time.Millisecond // libraries seed generators with the time
+		}
 	}
-	return first.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
+	return first.Add(time.Duration(hashing.Mix(seed) % uint64(span)))
 }
 
 func (c *runClock) reset(seed uint64) {
@@ -87,7 +89,7 @@ func (s *Stream) Now() time.Time {
 // IsOwn reports whether t has been computed from the clock of a run.
 func IsOwn(t time.Time) bool {
 	if earlyDates.Load() {
-		return t.After(earliestEarly) && !isReal(t)
+		return t.After(earliestEarly) && !IsReal(t)
 	}
 	return t.After(earliestOwn) && !hasMonotonicReading(t)
 }
@@ -100,9 +102,9 @@ var (
 
 func hasMonotonicReading(t time.Time) bool { return t != t.Round(0) }
 
-// isReal reports whether t has been read from the real clock. The time of a file has no monotonic reading, but
+// IsReal reports whether t has been read from the real clock. The time of a file has no monotonic reading, but
 // lies within the life of the process.
-func isReal(t time.Time) bool {
+func IsReal(t time.Time) bool {
 	const slack = time.Second // file systems have a coarse clock
 	return hasMonotonicReading(t) || t.Before(earliestOwn) && t.Sub(processStart) > -slack && time.Until(t) < slack
 }
@@ -110,15 +112,25 @@ func isReal(t time.Time) bool {
 // FromReal returns the time of the run that corresponds to a real time, and any other time as it is. It reports
 // whether the result follows from the input. That holds for a time before the run, which counts as the run's start.
 func FromReal(t time.Time) (own time.Time, deterministic bool) {
-	if !isReal(t) {
+	if !IsReal(t) {
 		return t, true
+	}
+	if start, ok := StartFor(t); ok {
+		return start, true
 	}
 	clock.mu.Lock()
 	defer clock.mu.Unlock()
-	if hasMonotonicReading(t) && t.Before(clock.realStart) {
-		return clock.start, true
-	}
 	return clock.start.Add(clock.advance(0) + time.Until(t)), false
+}
+
+// StartFor returns the start of the run, and reports whether t is a real time from before it.
+func StartFor(t time.Time) (start time.Time, ok bool) {
+	if !hasMonotonicReading(t) || !On() {
+		return start, false
+	}
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return clock.start, t.Before(clock.realStart)
 }
 
 // ToReal returns the real time that corresponds to a time of the run, and any other time as it is.

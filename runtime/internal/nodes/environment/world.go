@@ -148,7 +148,7 @@ func (w *World) Run(input []byte) (*sim.Violation, error) {
 func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation, error) {
 	w.seed = seed
 	w.pace = pace
-	draw.SetEarlyDates(pace.TakesTime()) // scenarios without the line "work" were recorded with late dates
+	draw.SetEarlyDates(pace.TakesTime() || draw.HasEarlyTime()) // scenarios without the line "work" were recorded with late dates
 	defer draw.SetEarlyDates(false)
 	defer draw.SetOwnDisk(false)
 	w.oversee(seed, play)

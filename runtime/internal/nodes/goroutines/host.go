@@ -30,6 +30,11 @@ var host struct {
 // Available reports whether the program was built with the simulator's overlay.
 func Available() bool { return host.event != nil }
 
+// hosts tells package draw that the program has nodes, before any package is initialized.
+//
+//go:linkname hosts github.com/ijongo/ijongo/runtime/internal/goroutines.hosts
+var hosts = Available
+
 // points has further functions of the overlay, in a variable of their own because the type of host is released.
 //
 //go:linkname points github.com/ijongo/ijongo/runtime/internal/goroutines.points

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -64,6 +65,18 @@ func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	}
 }
 
+// cover runs an input for its coverage, and leaves a failure to the replay of ijongo test. This process serves ordinary
+// tests too, so the code may have kept a real time, which is years from that of the run.
+func (g *goTest) cover(t *testing.T, input []byte) {
+	var o run.Outcome
+	defer func() {
+		if recover() != nil || o.Failure != nil {
+			refuseUnjudged(t, "whose code has read the real clock outside the run")
+		}
+	}()
+	failOn(t, g.Run(input, &o))
+}
+
 // failOn ends the test if the harness has a mistake.
 func failOn(t *testing.T, mistake error) {
 	if mistake != nil {
@@ -107,7 +120,11 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if x.refused != nil {
 		worker.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
-	g.play(t, x.input, "\nijongo explain draws the run of "+path+clockAdvice())
+	if draw.HasRealTime() && saved.Skips() {
+		g.cover(t, x.input)
+	} else {
+		g.play(t, x.input, "\nijongo explain draws the run of "+path+clockAdvice())
+	}
 	if why := g.whyCannotJudge(t, x); why != "" {
 		refuseUnjudged(t, why)
 	}
