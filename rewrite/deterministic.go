@@ -241,7 +241,7 @@ func (prog *program) planDeterminism() {
 		editors[p] = d
 		for _, f := range p.files {
 			if prog.determinism.ofNodes && f.cgo == nil {
-				code.Add(d, f.ast, strings.HasSuffix(f.name, "_test.go") || slices.ContainsFunc(f.ast.Imports, isForHarnesses))
+				code.Add(d, f.ast, f.isOfHarness())
 			}
 		}
 	}
@@ -283,7 +283,11 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 }
 
 func (f *file) forDeterminism() determine.File {
-	return determine.File{Buffer: &f.Buffer, AST: f.ast, Tok: f.tok, Replaced: f.replaced, Quiet: f.quiet}
+	return determine.File{Buffer: &f.Buffer, AST: f.ast, Tok: f.tok, IsHarness: f.isOfHarness(), Replaced: f.replaced, Quiet: f.quiet}
+}
+
+func (f *file) isOfHarness() bool {
+	return isTestFile(f.name) || slices.ContainsFunc(f.ast.Imports, isForHarnesses)
 }
 
 // genericGo is the language version for an older file whose edits need generics. A later version could change the

@@ -9,6 +9,7 @@
 // that makes it:
 //
 //	edge         which edges of the control flow need a counter
+//	access       which calls affect other goroutines without a lock or a channel
 //	site         where a goroutine of a cluster can be delayed
 //	mutant       where a fault can be put in, to test a harness
 //	expr         whether an expression of an annotation may stand somewhere, and as what text

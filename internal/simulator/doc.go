@@ -75,7 +75,7 @@
 //
 // A process without a seed can host the nodes of a library (sim_node.go). Each node is a group of goroutines with a
 // clock of its own, and only these goroutines take turns. System calls, the collector and all other goroutines stay
-// real. Package runtime/internal/nodes/goroutines drives the nodes, and decides at which locks and channels a
+// real. Package runtime/internal/nodes/goroutines drives the nodes, and decides at which points a
 // goroutine stops (sim_node_point.go).
 //
 // A node may mount a disk. Its system calls then go to a kernel of its own, which has files as in a cluster, but no

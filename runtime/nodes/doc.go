@@ -44,7 +44,12 @@
 // In some runs, goroutines let others run first at locks and channels, and the messages that are due at a node
 // arrive together. This happens only in instrumented packages and test files, and never while a goroutine holds a
 // lock in a package variable. In every run, a goroutine lets others run after 10,000 such operations without
-// blocking, because it may be polling for one of them.
+// blocking, because it may be polling for one of them. A loop that polls in another way does so before it counts as
+// hanging.
+//
+// The same holds for atomics, calls of sync.Map and TryLock, go statements, writes and calls on files. They count
+// only in the code under test, and not within a sync.Once or an annotation. Nor does the first of them in a call by the
+// harness, unless a lock or a channel precedes it.
 //
 // Only the first endless loop of a function costs the CPU time after which a node counts as hanging. Later, the
 // loop is ended when it has run far longer than any loop that has finished, so hangs shrink and the search goes on.

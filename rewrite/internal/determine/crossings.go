@@ -197,7 +197,7 @@ func (e *editor) wrapCrossing(x ast.Expr, h Hazard) {
 // lastWithCall returns the last of some arguments whose single value takes a call to compute, or nil.
 func (e *editor) lastWithCall(args []ast.Expr) ast.Expr {
 	for _, arg := range slices.Backward(args) {
-		if tv := e.Info.Types[arg]; tv.Value != nil || gocode.Is[*types.Tuple](tv.Type) {
+		if tv := e.Info.Types[arg]; tv.Value != nil || gocode.Is[*types.Tuple](tv.Type) || e.needsContext(arg) {
 			continue
 		}
 		for range gocode.Nodes[*ast.CallExpr](arg) {
@@ -205,6 +205,24 @@ func (e *editor) lastWithCall(args []ast.Expr) ast.Expr {
 		}
 	}
 	return nil
+}
+
+// needsContext reports whether an expression such as 1 << n would get another type if it stood alone.
+func (e *editor) needsContext(x ast.Expr) bool {
+	t := e.Info.TypeOf(x)
+	switch x := ast.Unparen(x).(type) {
+	case *ast.UnaryExpr:
+		return e.needsContext(x.X)
+	case *ast.BinaryExpr:
+		switch x.Op {
+		case token.EQL, token.NEQ, token.LSS, token.LEQ, token.GTR, token.GEQ:
+			return t != types.Typ[types.Bool]
+		case token.SHL, token.SHR:
+			return e.needsContext(x.X)
+		}
+		return e.needsContext(x.X) && e.needsContext(x.Y)
+	}
+	return e.Info.Types[x].Value != nil && t != types.Typ[types.Int]
 }
 
 // publisher returns the function that replaces the visited function of package expvar.

@@ -17,6 +17,8 @@
 //	lastID++                    ijongo_p4.Crosses(); lastID++
 //	os.Remove(name)             ijongo_p6(os.Remove)(name)
 //
+// There it also marks the accesses, such as atomics and writes, at which a goroutine can be stopped (accesses.go).
+//
 // A loop stays a for statement with the same body, so labels, defer and stack traces are unchanged. Its variables
 // are shared between iterations, or not, as the file's version of Go says.
 //

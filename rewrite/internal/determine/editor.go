@@ -54,6 +54,11 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	if e.code != nil {
 		e.markCrossings(n)
 	}
+	if e.CountsIterations && e.IsHarness {
+		e.markRepeat(n)
+	} else if e.CountsIterations {
+		e.markAccess(n)
+	}
 	switch n := n.(type) {
 	case *ast.RangeStmt:
 		if t, ok := e.Info.TypeOf(n.X).Underlying().(*types.Basic); ok && t.Info()&types.IsInteger != 0 {

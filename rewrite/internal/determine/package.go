@@ -37,7 +37,7 @@ type Package struct {
 	FixedSeeds bool
 
 	IsEdited         bool // [Package.Edit] is going to be called for its files
-	CountsIterations bool // each loop tells the runtime of its iterations
+	CountsIterations bool // each loop tells the runtime of its iterations, and the code under test of its accesses
 
 	Causes []Cause // what Edit has found
 
@@ -53,6 +53,8 @@ type File struct {
 	*edit.Buffer
 	AST *ast.File
 	Tok *token.File
+
+	IsHarness bool
 
 	Replaced []*ast.SelectorExpr // uses of random functions that a sidecar has replaced
 	Quiet    []ast.Stmt          // statements that a sidecar runs only for a timeline

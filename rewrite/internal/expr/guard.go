@@ -173,7 +173,9 @@ func (g *Guard) Untested(b *Builder) []string {
 // the covergroup:
 //
 //	if r != nil { if (r.up) { stmt } } else { ijongo_skip(7) }
-//	func() { defer ijongo_guard(7); if (a[i] > 0) { stmt } }()
+//	ijongo_evaluate(func() { defer ijongo_guard(7); if (a[i] > 0) { stmt } })
+//
+// The frame of ijongo_evaluate tells the scheduler of nodes not to stop at the atomics that the expression reads.
 func (g *Guard) Around(p *Package, what string, id int, exit bool, stmt string) string {
 	call := func(name string, args ...string) string {
 		number := p.Annotation
@@ -204,10 +206,13 @@ func (g *Guard) Around(p *Package, what string, id int, exit bool, stmt string) 
 		stmt = "defer " + p.Use("hide") + "()(); " + stmt
 	}
 	switch {
-	case exit:
-		return "defer func() { " + stmt + " }()"
-	case g.Wild || p.Hide:
-		return "func() { " + stmt + " }()"
+	case g.Wild:
+		stmt = p.Use("evaluate") + "(func() { " + stmt + " })"
+	case exit || p.Hide:
+		stmt = "func() { " + stmt + " }()"
+	}
+	if exit {
+		return "defer " + stmt
 	}
 	return stmt
 }

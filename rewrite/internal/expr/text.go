@@ -88,16 +88,16 @@ func (b *Builder) fold(h string, x Operand) string {
 // Protected is a call that evaluates body, which returns a value of a type of
 // the added file, or failed where body panics:
 //
-//	func() (ijongo_v ijongo_int) { ijongo_v = failed; defer ijongo_recover(); body }()
+//	func() (ijongo_v ijongo_int) { ijongo_v = failed; defer ijongo_recover(); ijongo_evaluate(func() { ijongo_v = … }); return }()
 func (b *Builder) Protected(typ, failed, body string) string {
-	guard := ""
 	result := b.Package.Use(typ)
-	if b.wild {
-		v := b.Package.Prefix + "v"
-		result = "(" + v + " " + result + ")"
-		guard = v + " = " + failed + "; defer " + b.Invoke("recover") + "; "
+	call := "func() " + result + " { " + body + " }()"
+	if !b.wild {
+		return call
 	}
-	return "func() " + result + " { " + guard + body + " }()"
+	v := b.Package.Prefix + "v"
+	evaluation := b.Invoke("evaluate", "func() { "+v+" = "+call+" }")
+	return "func() (" + v + " " + result + ") { " + v + " = " + failed + "; defer " + b.Invoke("recover") + "; " + evaluation + "; return }()"
 }
 
 // unhashable says why an operand cannot distinguish situations, and what to

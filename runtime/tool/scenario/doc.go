@@ -49,7 +49,7 @@
 //     Without the line, work takes no time at all, time.Sleep without goroutines moves only time.Now, and the
 //     defaults of Latency and Recovery are a twentieth and 100 times Timeout.
 //   - "preempt 25%": at that share of locks and channels, other goroutines run first. Due messages then arrive
-//     together.
+//     together. "preempt 25% everywhere" adds the other statements that a trigger can name.
 //
 // # Recorded effects
 //

@@ -55,7 +55,7 @@ var settings = []setting{
 	{key: "watch", version: Version, example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
 	{key: "views", version: Version, example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
 	{key: "work", version: NodesVersion, example: "work 5ms", field: func(s *Scenario) any { return &s.Work }},
-	{key: "preempt", version: NodesVersion, example: "preempt 20%", field: func(s *Scenario) any { return (*percentage)(&s.Preempt) }},
+	{key: "preempt", version: NodesVersion, example: "preempt 20%", field: func(s *Scenario) any { return preemptLine{s} }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
 	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return withoutLine{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
@@ -199,23 +199,27 @@ type decimal uint64
 func (d *decimal) read(l *line, example string) { *d = decimal(l.number(10, example)) }
 func (d *decimal) String() string               { return fmt.Sprint(uint64(*d)) }
 
-type percentage int
+type preemptLine struct{ s *Scenario }
 
-func (p *percentage) read(l *line, example string) {
+func (p preemptLine) read(l *line, example string) {
 	digits, hasSign := strings.CutSuffix(l.word(), "%")
 	n, err := strconv.Atoi(digits)
 	if err != nil || !hasSign || n < 0 || n > 100 {
 		l.missing("a share from 0% to 100%", example)
 	}
 	l.take(l.word())
-	*p = percentage(n)
+	p.s.Preempt = n
+	p.s.Everywhere = l.take("everywhere") && n > 0
 }
 
-func (p *percentage) String() string {
-	if *p == 0 {
+func (p preemptLine) String() string {
+	switch {
+	case p.s.Preempt == 0:
 		return ""
+	case p.s.Everywhere:
+		return fmt.Sprintf("%d%% everywhere", p.s.Preempt)
 	}
-	return fmt.Sprintf("%d%%", int(*p))
+	return fmt.Sprintf("%d%%", p.s.Preempt)
 }
 
 type digest struct{ s *Scenario }

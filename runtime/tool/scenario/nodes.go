@@ -145,7 +145,7 @@ func (p *parser) nodeTrigger(s *Step) {
 }
 
 // operations are what a goroutine does at a state of kind [Code].
-var operations = []string{"lock", "unlock", "send", "receive", "select", "close"}
+var operations = []string{"lock", "unlock", "send", "receive", "select", "close", "atomic", "sync.Map", "trylock", "go", "write", "fileop"}
 
 // codeState reads the rest of a state of kind [Code], if the name that has been read begins one. The first word is
 // not reserved, so an annotation can have that name.

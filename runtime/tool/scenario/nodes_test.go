@@ -37,6 +37,10 @@ func TestVersion2(t *testing.T) {
 	if work.Work != 2500*time.Microsecond || work.Preempt != 25 || s.Work != 0 {
 		t.Errorf("got work %v and preempt %d, and work %v without a line", work.Work, work.Preempt, s.Work)
 	}
+	accesses := readFixture(t, "testdata/version2-accesses.scenario")
+	if !accesses.Everywhere || work.Everywhere {
+		t.Errorf("got everywhere %v, and %v without the word", accesses.Everywhere, work.Everywhere)
+	}
 	var states []string
 	for _, state := range work.States() {
 		states = append(states, fmt.Sprint(state.Kind == Code, " ", state.Name))

@@ -35,6 +35,8 @@ type Scenario struct {
 	Work time.Duration
 	// Preempt is the percentage of locks and channels at which the goroutine of a node lets others run first.
 	Preempt int
+	// Everywhere extends Preempt to the other statements that a trigger can name, such as atomics and writes.
+	Everywhere bool
 
 	Test     string   // the fuzz function
 	Machines []string // that the harness had when the scenario was recorded

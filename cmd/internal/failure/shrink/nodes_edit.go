@@ -74,7 +74,7 @@ func (k *nodeShrinker) editHeader() {
 	}
 }
 
-// editPace tries the best scenario without preemptions, and with quick work. It keeps the line "work", because nodes
+// editPace tries the best scenario with fewer preemptions, and with quick work. It keeps the line "work", because nodes
 // that work in no time can fail for reasons that real ones do not have.
 func (k *nodeShrinker) editPace() {
 	const quickWork = time.Microsecond
@@ -82,6 +82,11 @@ func (k *nodeShrinker) editPace() {
 	if k.best.Preempt > 0 {
 		c := k.best.Clone()
 		c.Preempt = 0
+		k.tryFirst(withSeeds(c, otherSeeds))
+	}
+	if k.best.Preempt > 0 && k.best.Everywhere {
+		c := k.best.Clone()
+		c.Everywhere = false
 		k.tryFirst(withSeeds(c, otherSeeds))
 	}
 	if k.best.Work > quickWork {

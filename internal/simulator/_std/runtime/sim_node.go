@@ -195,7 +195,7 @@ func simHostedTurn(pp *p) {
 		return
 	}
 	h.turns--
-	simNodePoints.passed = 0
+	simNodePoints.passed, simNodePoints.accessed = 0, 0
 	gp := simChoose()
 	gp.simStep.turn()
 	t.holder.set(gp)

@@ -8,9 +8,10 @@ import (
 // The host of nodes decides by itself where a goroutine is preempted or delayed, because its scenarios name those
 // places. It hears of each point, and stops the goroutine there with Gosched or a channel.
 var simNodePoints struct {
-	listener func(callers uint64)
-	onSpin   func() bool // is called when a goroutine has passed simSpinPoints in one turn
-	passed   int         // points in the current turn
+	listener func(callers, goroutine uint64)
+	onSpin   func() bool // is called when a goroutine has passed simSpinPoints of one sort in one turn
+	passed   int         // locks and channels in the current turn
+	accessed int         // and the points that the rewriter has inserted
 
 	// shared has the locks in package variables that are held. All nodes need them, so their holders must not be stopped.
 	shared [16]simSharedLock
@@ -28,14 +29,15 @@ type simSharedLock struct {
 //
 //go:linkname simPointCalls github.com/ijongo/ijongo/runtime/internal/goroutines.points
 var simPointCalls = struct {
-	listen       func(f func(callers uint64))
+	listen       func(f func(callers, goroutine uint64))
 	holdsShared  func() bool
 	othersCanRun func() bool
 	group        func() unsafe.Pointer
 	setClock     func(node unsafe.Pointer, now int64)
 	timers       *[64]int64
 	onSpin       *func() bool
-}{simListenToPoints, simHoldsShared, simOthersCanRun, simOwnNode, simSetNodeClock, &simNodePoints.timers, &simNodePoints.onSpin}
+	access       func()
+}{simListenToPoints, simHoldsShared, simOthersCanRun, simOwnNode, simSetNodeClock, &simNodePoints.timers, &simNodePoints.onSpin, simNodeAccess}
 
 const (
 	simSpinPoints = 10_000
@@ -43,7 +45,7 @@ const (
 )
 
 // simListenToPoints is called before a run, and with nil after it.
-func simListenToPoints(f func(callers uint64)) {
+func simListenToPoints(f func(callers, goroutine uint64)) {
 	simNodePoints.listener = f
 	simNodePoints.held = 0
 }
@@ -54,23 +56,27 @@ func simOwnNode() unsafe.Pointer { return unsafe.Pointer(simCurrent()) }
 
 func simSetNodeClock(node unsafe.Pointer, now int64) { (*simNode)(node).now = now }
 
-// simNodePoint passes a hash of its callers to the listener. It takes enough of them to reach the program's code
-// through the wrappers of a deferred RWMutex.Unlock.
-//
 //go:linkname simNodePoint
+func simNodePoint() { simPassPoint(&simNodePoints.passed) }
+
+func simNodeAccess() { simPassPoint(&simNodePoints.accessed) }
+
+// simPassPoint counts a point, and passes a hash of its callers to the listener. It takes more of them than the
+// listener looks at.
+//
 //go:noinline
-func simNodePoint() {
-	const depth = 5
+func simPassPoint(count *int) {
+	const depth = 24
 	gp := getg()
 	p := &simNodePoints
 	if p.onSpin == nil && p.listener == nil || gp.sim == 0 || gp != gp.m.curg || gp.m.locks != 0 || gp.simWorker.inKernel > 0 {
 		return
 	}
-	p.passed++
-	if passed := p.passed; passed >= simSpinPoints && p.onSpin != nil {
-		p.passed = 0 // onSpin may pass points itself
+	*count++
+	if passed := *count; passed >= simSpinPoints && p.onSpin != nil {
+		*count = 0 // onSpin may pass points itself
 		if !p.onSpin() && passed < simSpinPoints+simSpinOffers {
-			p.passed = passed
+			*count = passed
 		}
 	}
 	listener := p.listener
@@ -78,13 +84,13 @@ func simNodePoint() {
 		return
 	}
 	var hash uint64
-	for fp, n := getfp(), 0; fp != 0 && n < depth; n++ {
+	for fp, n := getfp(), 0; gp.stack.lo <= fp && fp < gp.stack.hi && n < depth; n++ {
 		frame := (*[2]uintptr)(unsafe.Pointer(fp))
 		hash = (hash ^ uint64(frame[1])) * 0x9e3779b97f4a7c15
 		hash ^= hash >> 32
 		fp = frame[0]
 	}
-	listener(hash)
+	listener(hash, gp.goid)
 }
 
 // simNodeHolds notes that a goroutine of a node has taken a lock.

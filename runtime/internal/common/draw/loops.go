@@ -22,3 +22,9 @@ func Iterated() {
 		IterationsLeft = f()
 	}
 }
+
+// Repeats counts the iterations in the files of a harness.
+var Repeats uint64
+
+// OnAccess, if set, is called before the code under test may affect other goroutines without a lock or a channel.
+var OnAccess func()

@@ -22,6 +22,8 @@ type Course struct {
 type Pace struct {
 	Work    time.Duration // the longest time that a sync or a restart takes
 	Preempt int           // the percentage of locks and channels at which a goroutine lets others run first
+
+	Everywhere bool // it also does so at that percentage of accesses, such as atomics and writes
 }
 
 // LeastPace returns the pace of runs that have nothing to gain from slow work, such as those of byte inputs.
@@ -37,7 +39,7 @@ func (p Pace) IsSlow() bool { return p.Work >= time.Millisecond }
 // Visits count from the end of the previous Wait or When step.
 type Trigger struct {
 	Name    string // the full name of a states.Topic, or with InCode that of a place
-	InCode  bool   // the trigger waits for a callback, a lock or a channel, and not for an annotation
+	InCode  bool   // the trigger waits for a callback or a statement, and not for an annotation
 	Value   string // "" matches any value
 	Becomes bool   // a visit counts only if the node's value has changed
 	Nth     int    // the number of the awaited visit, counted from 1

@@ -36,6 +36,7 @@ type spin struct {
 	began    time.Duration // the CPU time of the process after the first lap
 	isLate   bool          // the event has used up World.LongestEvent
 	examined bool          // an early look has found no function that has hung before
+	rounds   int           // how often all goroutines that could run have had a turn because of a loop
 
 	samplesLeft int
 	outermost   []uintptr // the shortest stack among the samples
@@ -97,6 +98,9 @@ func (p *Process) sampleLoop() (iterations int) {
 	}
 	h.endless = ordered.Add(h.endless, calls[0].Func)
 	h.laps = 0
+	if p.letOthersRun() {
+		return lap
+	}
 	if p.IsFaulty() && (w.Scheduler == nil || w.Scheduler.MayStop()) {
 		p.machine.breakDown("does not leave a loop in " + calls[0].Short())
 		return lap
@@ -108,6 +112,30 @@ func (p *Process) sampleLoop() (iterations int) {
 	}
 	p.halt()
 	return lap
+}
+
+// letOthersRun is the last chance of a loop without points, which may be polling for another goroutine, as with ctx.Err.
+// It reports whether some goroutine has run.
+func (p *Process) letOthersRun() bool {
+	w := p.machine.w
+	h := &w.hangs
+	if w.Scheduler == nil || w.over || !p.isWorking() {
+		return false
+	}
+	rounds := h.rounds
+	h.spin = spin{event: h.event, rounds: rounds}
+	if p.awaitHeld() {
+		return true
+	}
+	if rounds >= yields || !w.Scheduler.OthersCanRun() {
+		return false
+	}
+	const tries = 64 // the next goroutine is drawn at random
+	for range tries {
+		w.Scheduler.Preempt()
+	}
+	h.rounds = max(h.rounds, rounds+1) // other loops may have yielded meanwhile
+	return true
 }
 
 // framesOf returns the calls of a stack, innermost first.

@@ -7,13 +7,14 @@ import (
 	"path"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
-// A Place is where a trigger can come without an annotation: a callback, or a statement that uses a lock or a channel.
+// A Place is where a trigger can come without an annotation: a callback, or a [goroutines.Point].
 type Place struct {
 	Index int    // in World.Places
 	Name  string // as a trigger writes it; the statements of a function with the same operation share it
@@ -21,6 +22,8 @@ type Place struct {
 	// Of a callback:
 	Callback         string
 	MayWait, MayFail bool // what the harness has allowed there so far
+
+	IsAccess bool // it is a statement without a lock or a channel
 
 	function string      // of a statement
 	pos      string      // for timelines
@@ -31,17 +34,43 @@ type Place struct {
 
 // places has the places that nodes have passed in any run.
 type places struct {
-	Places    []*Place
-	Callbacks []*Place // those among them
+	Places      []*Place
+	Callbacks   []*Place // those among them
+	HasAccesses bool
 
-	byCallers map[uint64]*Place // nil for callers that are no place
+	byCallers map[uint64]arrival
 	byPoint   map[goroutines.Point]*Place
 	callbacks map[string]*Place
 	counts    map[string]*visitCount
+
+	entries map[uint64]entry // of the latest place of each goroutine in this run
+}
+
+// An arrival is a place, or nil, and the statement of the harness that has led there.
+type arrival struct {
+	at   *Place
+	from uint64
+}
+
+// An entry is one call of the code under test by the harness.
+type entry struct {
+	statement uint64
+	repeats   uint64 // tells the iterations of a loop around that statement apart
 }
 
 func newPlaces() places {
-	return places{byCallers: map[uint64]*Place{}, byPoint: map[goroutines.Point]*Place{}, callbacks: map[string]*Place{}, counts: map[string]*visitCount{}}
+	return places{
+		byCallers: map[uint64]arrival{}, byPoint: map[goroutines.Point]*Place{}, callbacks: map[string]*Place{},
+		counts: map[string]*visitCount{}, entries: map[uint64]entry{},
+	}
+}
+
+// resetPlaces forgets the visits of the previous run.
+func (ps *places) resetPlaces() {
+	clear(ps.entries)
+	for _, at := range ps.Places {
+		at.visits = 0
+	}
 }
 
 func (ps *places) addPlace(name, pos string) *Place {
@@ -53,43 +82,62 @@ func (ps *places) addPlace(name, pos string) *Place {
 	return at
 }
 
-// currentPlace returns the place of the calling goroutine, which is at a lock or a channel, or nil.
-func (ps *places) currentPlace(callers uint64) *Place {
-	at, isKnown := ps.byCallers[callers]
+// currentArrival returns that of the calling goroutine, which is at a point.
+func (ps *places) currentArrival(callers uint64) arrival {
+	a, isKnown := ps.byCallers[callers]
 	if isKnown {
-		return at
+		return a
 	}
-	point, ok := goroutines.CurrentPoint()
-	if !ok {
-		ps.byCallers[callers] = nil
-		return nil
+	if point, from, ok := goroutines.CurrentPoint(); ok {
+		if ps.byPoint[point] == nil {
+			at := ps.addPlace(point.Operation+" in "+point.Func, fmt.Sprintf("%s:%d", path.Base(point.File), point.Line))
+			at.function, at.IsAccess = point.Func, point.IsAccess
+			ps.byPoint[point] = at
+		}
+		a = arrival{ps.byPoint[point], from}
 	}
-	if ps.byPoint[point] == nil {
-		ps.byPoint[point] = ps.addPlace(point.Operation+" in "+point.Func, fmt.Sprintf("%s:%d", path.Base(point.File), point.Line))
-		ps.byPoint[point].function = point.Func
-	}
-	ps.byCallers[callers] = ps.byPoint[point]
-	return ps.byPoint[point]
+	ps.byCallers[callers] = a
+	return a
 }
 
-// onPoint is called when a goroutine uses a lock or a channel.
-func (w *World) onPoint(callers uint64) {
+// onPoint is called when a goroutine uses a lock or a channel, or makes an access.
+//
+// The first access in a call by the harness is no place. A stop there would separate it only from statements of the
+// harness, which may rely on its variables, and on what several getters return.
+func (w *World) onPoint(callers, goroutine uint64) {
 	p := w.running
 	if p == nil || w.inPoint {
 		return
 	}
 	w.inPoint = true // finding a place may take locks too
-	at := w.currentPlace(callers)
+	a := w.currentArrival(callers)
 	w.inPoint = false
-	if at == nil || !p.mayHold() {
+	if a.at == nil || !p.mayHold() {
 		return
 	}
+	isFirst := a.from != 0 && w.entries[goroutine] != entry{a.from, draw.Repeats}
+	if !a.at.IsAccess || !isFirst {
+		p.mayStopAt(a.at)
+	}
+	w.entries[goroutine] = entry{a.from, draw.Repeats}
+}
+
+// mayStopAt holds or preempts the calling goroutine at a place, if the run says so.
+func (p *Process) mayStopAt(at *Place) {
+	w := p.machine.w
+	w.HasAccesses = w.HasAccesses || at.IsAccess
 	p.pass(at)
+	w.Ledger.notePlace(at)
+	if at.IsAccess && !w.pace.Everywhere {
+		return
+	}
 	// The choice depends on the visits of this place alone, so that an edit elsewhere leaves it as it is.
 	at.visits++
-	w.Ledger.notePlace(at)
 	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) && !slices.Contains(w.Experiment.Unpreempted, at.function) {
 		w.notePreempted(p.ID(), at)
+		if at.IsAccess && w.Scheduler.OthersCanRun() { // at locks and channels, that is too common to show
+			p.machine.traceName("lets others run at ", at.pos)
+		}
 		w.Scheduler.Preempt()
 	}
 }

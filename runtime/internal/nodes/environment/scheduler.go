@@ -56,9 +56,7 @@ func (p *Process) schedule(t task) {
 func (m *machine) endSpin() {
 	const mostRounds = 100 // a goroutine may be held again
 	for round := 0; round < mostRounds && len(m.holds) > 0; round++ {
-		for i := range m.holds {
-			m.holds[i].due = m.clock
-		}
+		m.expireHolds()
 		if m.w.Scheduler.TryGo(m.id, m.clock, m.wakeDue) {
 			return
 		}
@@ -66,23 +64,31 @@ func (m *machine) endSpin() {
 	m.w.Scheduler.Go(m.id, m.clock, m.wakeDue)
 }
 
+func (m *machine) expireHolds() {
+	for i := range m.holds {
+		m.holds[i].due = m.clock
+	}
+}
+
+// yields is how often goroutines that spin let others run first in one event, before they try more.
+const yields = 4
+
 // spins counts the calls of onSpin in an event.
 type spins struct {
 	event uint64
 	count int
 }
 
-// onSpin lets others go on if a goroutine polls a channel or a lock without blocking, as Go would preempt it. If that
-// does not help, it may wait for a held goroutine, and is held as long. A loop that still goes on is a hang. OnSpin
-// reports whether the goroutine is at a place at which it can be stopped.
+// onSpin lets others go on if a goroutine polls at points without blocking, as Go would preempt it. If that does not
+// help, it may wait for a held goroutine, and is held as long. A loop that still goes on is a hang. OnSpin reports
+// whether the goroutine is at a place at which it can be stopped.
 func (w *World) onSpin() bool {
-	const yields = 4
 	p := w.running
 	if p == nil || w.inPoint || !w.pace.TakesTime() || !p.mayHold() {
 		return false
 	}
 	w.inPoint = true
-	_, isPlace := goroutines.CurrentPoint()
+	_, _, isPlace := goroutines.CurrentPoint()
 	w.inPoint = false
 	if !isPlace {
 		return false
@@ -91,11 +97,24 @@ func (w *World) onSpin() bool {
 		w.spins = spins{event: w.event}
 	}
 	w.spins.count++
-	m := p.machine
-	if w.spins.count > yields && slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSpin }) {
-		p.hold(hold{due: min(m.nextHoldEnd(), m.after(w.spec.Timeout)), isSpin: true})
-	} else {
+	if w.spins.count <= yields || !p.awaitHeld() {
 		w.Scheduler.Preempt()
+	}
+	return true
+}
+
+// awaitHeld lets a goroutine that spins wait for the held goroutines of its node, and reports whether there are any.
+func (p *Process) awaitHeld() bool {
+	m := p.machine
+	switch {
+	case !slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSpin }):
+		return false
+	case p.mayHold():
+		p.hold(hold{due: min(m.nextHoldEnd(), m.after(m.w.spec.Timeout)), isSpin: true})
+	default: // other nodes may need its locks
+		m.expireHolds()
+		m.wakeDue()
+		m.w.Scheduler.Preempt()
 	}
 	return true
 }

@@ -60,7 +60,7 @@ func (w *World) newListener() ijon.Listener {
 	}
 }
 
-// listen makes annotations, locks and channels call the world, if the run depends on them.
+// listen makes annotations and places call the world, if the run depends on them.
 func (w *World) listen() {
 	w.watchNext()
 	awaitsPlace := slices.ContainsFunc(w.course.Steps, func(s course.Step) bool { return s.Trigger.InCode })

@@ -288,9 +288,7 @@ func (w *World) reset() {
 	w.wereHeld = 0
 	w.crashed = 0
 	w.hasFiles = false
-	for _, at := range w.Places {
-		at.visits = 0
-	}
+	w.resetPlaces()
 	w.machines = w.machines[:w.spec.Nodes]
 	for id := range w.machines {
 		w.machines[id].reset(w, id)

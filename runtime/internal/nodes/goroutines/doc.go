@@ -8,6 +8,6 @@
 // not deliver a single message or advance a single clock.
 //
 // One goroutine runs at a time, until it ends, calls runtime.Gosched, or blocks at a channel, a lock or a timer. The
-// caller can also stop it at the locks and channels of the code under test (point.go). It is never preempted anywhere
-// else, so the code that nodes call needs no locks.
+// caller can also stop it at the points of the code under test (point.go). It is never preempted anywhere else, so the
+// code that nodes call needs no locks.
 package goroutines

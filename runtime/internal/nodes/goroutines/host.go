@@ -41,7 +41,7 @@ var hosts = Available
 var points struct {
 	// listen makes a goroutine of a node call f before it uses a channel or takes a lock, and after it has released
 	// one. Callers is a hash of the innermost frames of its stack.
-	listen func(f func(callers uint64))
+	listen func(f func(callers, goroutine uint64))
 
 	holdsShared  func() bool           // the calling goroutine holds a lock in a package variable
 	othersCanRun func() bool           // another goroutine waits for its turn
@@ -50,4 +50,5 @@ var points struct {
 
 	timers *[64]int64   // the longest timer whose duration has so many bits
 	onSpin *func() bool // see Scheduler.OnSpin
+	access func()       // makes its caller a point
 }

@@ -51,7 +51,9 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	host.beginRun(seed)
 	clear(points.timers[:])
 	examiner.watch(func() { s.hasCycle = true })
+	draw.OnAccess = points.access
 	defer func() {
+		draw.OnAccess = nil
 		points.listen(nil)
 		s.OnSpin(nil)
 		removeDisks()

@@ -71,6 +71,7 @@ func (d *draft) header(c *course.Course) {
 	number(d, &c.Away)
 	number(d, &c.Pace.Work)
 	number(d, &c.Pace.Preempt)
+	d.flags(&c.Pace.Everywhere)
 	settings := len(c.Settings)
 	number(d, &settings)
 	if d.reads {

@@ -27,6 +27,15 @@ type mixture struct {
 
 	// The intended numbers of strikes in the run at locks and channels, and at callbacks; see places.go.
 	pointStrikes, callbackStrikes float64
+	strikesAccesses               bool
+}
+
+// accessStrikes returns the intended number of strikes at accesses.
+func (m *mixture) accessStrikes() float64 {
+	if m.strikesAccesses {
+		return m.pointStrikes
+	}
+	return 0
 }
 
 // A style has a factor for the weights of each class of steps.
@@ -88,6 +97,7 @@ func (s *Search) drawMixture() mixture {
 	}
 	if s.world.Scheduler != nil && s.chance(delayingShare) {
 		m.pointStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes)
+		m.strikesAccesses = s.world.HasAccesses && s.chance(accessShare)
 	}
 	if len(s.world.Callbacks) > 0 && s.chance(delayingShare) {
 		m.callbackStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes/4)

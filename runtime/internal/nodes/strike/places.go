@@ -9,8 +9,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
-// This file strikes at places, which are callbacks, locks and channels. There are far more of them than annotations, so
-// they have a budget of their own, which gives each place the same number of strikes however often nodes pass it.
+// This file strikes at places, which are callbacks, locks, channels and accesses. There are far more of them than
+// annotations, so they have a budget of their own, which gives each place the same number of strikes however often nodes
+// pass it. Accesses have their own too, so that they take no strikes from locks and channels.
 
 // A placePool has the statistics of one sort of place.
 type placePool struct {
@@ -39,6 +40,7 @@ func (s *Search) drawPace(spec *environment.Spec) course.Pace {
 	if spec.Goroutines {
 		slowShare = goroutinesSlowShare
 		pace.Preempt = oneOf(s.random, 0, 0, 5, 25, 60)
+		pace.Everywhere = pace.Preempt > 0 && s.world.HasAccesses && s.chance(accessShare)
 	}
 	if s.chance(slowShare) {
 		latencies := s.logUniform(0.05, 1)
@@ -47,7 +49,7 @@ func (s *Search) drawPace(spec *environment.Spec) course.Pace {
 	return pace
 }
 
-// Delays reports whether the run strikes at locks and channels.
+// Delays reports whether the run strikes at statements.
 func (s *Search) Delays() bool {
 	return s.run.pointStrikes > 0 && s.Watches() && s.setup().Faults&course.Pauses != 0
 }
@@ -56,8 +58,11 @@ func (s *Search) Delays() bool {
 func (s *Search) Pass(at *environment.Place, node int) {
 	r := &s.run
 	pool, strikes := &s.points, r.pointStrikes
-	if at.Callback != "" {
+	switch {
+	case at.Callback != "":
 		pool, strikes = &s.callbacks, r.callbackStrikes
+	case at.IsAccess:
+		pool, strikes = &s.accesses, r.accessStrikes()
 	}
 	if strikes == 0 || r.way != nil || r.replaying != nil || len(r.queued) > 0 || r.outage.isOn() || !s.model.awaits(at.Name) {
 		return

@@ -28,12 +28,12 @@ type Search struct {
 	uses      mechanisms
 	model     *model // the failing run that all runs have to resemble, or nil; see NewLike
 
-	points, callbacks placePool
-	outages, silences outageBudget
-	acceptance        acceptance
-	excuses           excuses
-	lies              lieBook
-	mildTasks         int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
+	points, accesses, callbacks placePool
+	outages, silences           outageBudget
+	acceptance                  acceptance
+	excuses                     excuses
+	lies                        lieBook
+	mildTasks                   int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
 
 	climbs          []*climb // by the index of their suspicion; nil for one that is not sought
 	climbingShare   float64  // of the tasks
@@ -187,6 +187,9 @@ func (s *Search) play() (*sim.Violation, error) {
 	s.run.watchesChecks = leadsToCheck || s.isTurnOfChecks()
 	if s.run.pointStrikes > 0 {
 		s.points.runs++
+	}
+	if s.run.accessStrikes() > 0 {
+		s.accesses.runs++
 	}
 	if s.run.callbackStrikes > 0 {
 		s.callbacks.runs++

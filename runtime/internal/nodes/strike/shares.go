@@ -73,6 +73,7 @@ const (
 	goroutinesSlowShare = 0.4  // the share of runs with slow syncs and restarts, for nodes with goroutines
 	passiveSlowShare    = 0.05 // and for other nodes
 	delayingShare       = 0.5  // the share of runs that strike at locks and channels, and likewise at callbacks
+	accessShare         = 0.3  // the share of such runs, and of those that preempt, that do so at accesses too
 	stateDelayShare     = 0.25 // the chance that a strike at an annotation in such a run holds the goroutine
 
 	// The number of strikes at locks and channels in such a run lies in this range.
