@@ -147,7 +147,7 @@ func (prog *program) addSite(series, function string, s spot) {
 // notInCluster matches the functions of test files that no cluster runs.
 var notInCluster = regexp.MustCompile(`^(Test|Benchmark|Example)`)
 
-// defaultSites returns those of a package.
+// defaultSites returns those of a package. It also marks the loops that may spin while a goroutine is delayed at one.
 func (prog *program) defaultSites(p *pkg) (all []twins) {
 	index := map[[2]string]int{}
 	for _, f := range p.files {
@@ -158,6 +158,9 @@ func (prog *program) defaultSites(p *pkg) (all []twins) {
 			name := declName(d)
 			if name == "_" || p.ForTest != "" && notInCluster.MatchString(name) {
 				continue
+			}
+			for _, body := range f.forSites().Spins(d) {
+				f.Insert(f.tok.Offset(body.Rbrace), "; "+p.Use("spin")+"();")
 			}
 			for _, s := range f.spots(d) {
 				key := [2]string{name, s.Text}
@@ -184,11 +187,14 @@ func declName(d ast.Decl) string {
 }
 
 func (f *file) spots(d ast.Decl) (list []spot) {
-	source := site.File{Src: f.Src, Tok: f.tok, AST: f.ast, Info: f.pkg.TypesInfo}
-	for _, p := range source.Places(d) {
+	for _, p := range f.forSites().Places(d) {
 		list = append(list, spot{p, f})
 	}
 	return list
+}
+
+func (f *file) forSites() *site.File {
+	return &site.File{Src: f.Src, Tok: f.tok, AST: f.ast, Info: f.pkg.TypesInfo}
 }
 
 // planPlace adds the sites that a scenario waits for, under the name that it has for them, unless

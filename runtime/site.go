@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 )
 
 // MaxSites bounds the sites of a program.
@@ -158,6 +159,10 @@ func Reach(site int) {
 		hear(site)
 	}
 }
+
+// Spin ends each iteration of a loop that only polls, as for a spin lock whose holder may be delayed. The simulator lets
+// time pass and other goroutines run if one keeps reading the clock.
+func Spin() { time.Now() }
 
 func hear(site int) {
 	if raceEnabled {

@@ -10,8 +10,8 @@
 // and cut at 100 bytes.
 //
 // Any such place can be made a site on request. By default, a place is a site if it is next to a
-// lock, a channel operation or an atomic operation, or follows a log call. So is the entry of a
-// function, the start of an error path, and a place between two statements that may touch shared
-// memory. Functions of one or two statements do not get these last three kinds, so that accessors
-// are still inlined.
+// lock, a channel operation or an atomic operation, or follows a log call, a write or a call on
+// files. So is the entry of a function, the start of an error path, and a place between two
+// statements that may touch shared memory. Functions of one or two statements do not get these last
+// three kinds, so that accessors are still inlined, unless they begin with a lock or an atomic store.
 package site

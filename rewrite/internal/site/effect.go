@@ -10,6 +10,7 @@ import (
 	"golang.org/x/tools/go/types/typeutil"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/access"
 )
 
 // An effect is what a statement does, outside of its blocks, that other goroutines can see. One that
@@ -19,6 +20,7 @@ type effect int
 const (
 	none    effect = iota
 	touches        // memory that may be shared, or calls a function that may
+	doesIO         // on a connection or a file
 	isAtomic
 	signals // or waits: on a channel, or in package sync
 	locks
@@ -87,6 +89,35 @@ func beginsWithLock(s ast.Stmt) bool {
 	}
 }
 
+// setsAtomic reports whether a statement only stores into an atomic variable. A caller may have loaded that just before.
+func (w *walker) setsAtomic(s ast.Stmt) bool {
+	name, _ := calledName(s)
+	return strings.HasPrefix(name, "Store") && w.effectOf(s) == isAtomic
+}
+
+// Spins returns the bodies of the loops that only poll atomics or locks, so that only another goroutine can end them.
+func (f *File) Spins(d ast.Decl) (bodies []*ast.BlockStmt) {
+	for loop := range gocode.Nodes[*ast.ForStmt](d) {
+		polls, works := false, false
+		for n := range ast.Preorder(loop) {
+			switch n := n.(type) {
+			case *ast.CallExpr:
+				kind := access.Of(f.Info, nil, n)
+				isPoll := kind == access.Atomic || kind == access.TryLock
+				polls, works = polls || isPoll, works || !isPoll && !f.Info.Types[n.Fun].IsType()
+			case *ast.AssignStmt:
+				works = works || n.Tok != token.DEFINE
+			case *ast.IncDecStmt, *ast.SelectStmt, *ast.SendStmt:
+				works = true
+			}
+		}
+		if polls && !works {
+			bodies = append(bodies, loop.Body)
+		}
+	}
+	return bodies
+}
+
 func (w *walker) effectOf(s ast.Stmt) (e effect) {
 	switch lock := lockEffect(s); {
 	case lock != none:
@@ -133,6 +164,9 @@ func effectIf(so bool, e effect) effect {
 }
 
 func (w *walker) effectOfCall(call *ast.CallExpr) effect {
+	if kind := access.Of(w.Info, nil, call); kind == access.Write || kind == access.File {
+		return doesIO
+	}
 	switch callee := typeutil.Callee(w.Info, call).(type) {
 	case *types.Builtin:
 		return effectIf(callee.Name() == "close", signals)

@@ -76,6 +76,8 @@ func (w *walker) function(fn ast.Node, body *ast.BlockStmt, text string) {
 	entry := Place{At: body.Lbrace + 1, Pos: fn.Pos(), Text: text, Default: w.substantial}
 	if len(body.List) > 0 && beginsWithLock(body.List[0]) {
 		entry.Kind, entry.Default = ijon.SiteLock, true
+	} else if !w.substantial && len(body.List) > 0 && w.setsAtomic(body.List[0]) {
+		entry.Kind, entry.Default = ijon.SiteAtomic, true
 	}
 	w.places = append(w.places, entry)
 	w.list(body.List, false)
@@ -164,7 +166,7 @@ func (w *walker) between(e effect, rest []ast.Stmt) (ijon.SiteKind, bool) {
 	}
 	// At the end of a list, the place after the statement that has the list does as well.
 	leaves := len(rest) == 0 || next == none && annot.EndedBy(rest[:1]) != ""
-	return ijon.SiteStatement, w.substantial && e == touches && !leaves
+	return ijon.SiteStatement, (e == doesIO || w.substantial && e == touches) && !leaves
 }
 
 // inside adds the places in the blocks and literals of a statement.
