@@ -139,6 +139,28 @@ func TestRulesOfSilence(t *testing.T) {
 	})
 }
 
+// A node that reads old data cannot tell that its peer has fallen silent.
+func TestLateReadOfGoroutinesEndsSilence(t *testing.T) {
+	needGoroutines(t)
+	describe := func(c *talkers) {
+		c.Nodes = 2
+		c.Goroutines = true
+		c.Start = func(env *Env[any]) *talker {
+			n := &talker{Env: env, conn: env.Connect("tcp", 1-env.ID)}
+			env.Agree("the start of", env.ID, 0)
+			n.conn.Write([]byte{0})
+			return n
+		}
+		c.Op("read", func(n *talker, _ Request) { n.conn.Read(make([]byte, 1)) })
+		c.WhileIsolated("done", 5*time.Second, func(n *talker) bool { return n.ID == 0 })
+	}
+	for reader, wantsFailure := range map[string]bool{"a": true, "b": false} {
+		if got := playOn(t, describe, "work 1us; after 3s: do read on "+reader+"; after 3s: wait"); (got != "") != wantsFailure {
+			t.Errorf("after a read on %s: got %q", reader, got)
+		}
+	}
+}
+
 // describeStores has the bug that a node which has restarted rejects its first request.
 func describeStores(hasBug bool) func(*puppets) {
 	return func(c *puppets) {
@@ -290,6 +312,21 @@ func TestSearchForHangUpsOfGoroutines(t *testing.T) {
 	needGoroutines(t)
 	flaws := map[bool]string{true: "drops data", false: "none"}
 	testTwins(t, func(hasBug bool) func(*talkers) { return describeHangUps(flaws[hasBug]) }, "a close delivers what was written, lost data")
+}
+
+func TestMisuseOfHangUpOfGoroutines(t *testing.T) {
+	needGoroutines(t)
+	closeNothing := func() error { return nil }
+	for want, misuse := range map[string]func(*talker, Request){
+		"env.HangUp with node 0 (write another node": func(n *talker, _ Request) { n.HangUp(0, closeNothing) },
+		"env.HangUp with nil (pass the method":       func(n *talker, _ Request) { n.HangUp(1, nil) },
+		"and errors such as io.EOF)":                 func(n *talker, _ Request) { n.HangUp(1, closeNothing, nil) },
+	} {
+		describe := func(c *talkers) { describeHangUps("none")(c); c.Op("x", misuse) }
+		if got := playOn(t, describe, "work 1us; after 1s: do x on a"); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
 }
 
 func TestMisuseOfOccasionalChecks(t *testing.T) {

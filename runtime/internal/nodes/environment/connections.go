@@ -68,6 +68,8 @@ func (k kernel) Schedule(d time.Duration, f func()) {
 	k.machine.timers.add(timer{due: k.machine.after(d), f: f})
 }
 
+func (k kernel) NoteRead(from int) { k.machine.hearFrom(from) }
+
 // endSockets tells the peers of a process that crashes.
 func (p *Process) endSockets(c course.Crash) {
 	p.machine.staysUp = c.Loses == course.LosesNothing

@@ -156,7 +156,7 @@ func (s StreamEnd) Drain(r io.Reader) error {
 	const mostTimeouts = 10
 	buffer := make([]byte, 64<<10)
 	for timeouts := 0; ; {
-		s.p.MayStall(slowReader)
+		s.p.MayStall(SlowReader)
 		began := time.Now()
 		n, err := s.Read(r, buffer)
 		if n > 0 || time.Since(began) >= time.Millisecond {

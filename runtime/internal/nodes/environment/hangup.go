@@ -38,6 +38,7 @@ func (p *Process) HangUp(peer int, closeSession func() error, ends []error) erro
 		w.forgiveDebts(peer, p.ID())
 	}
 	if p.isJudged() && !p.IsExcused() {
+		w.hasHungUp = true
 		w.Tally.noteOccasion(checkHungUp, false)
 		for _, f := range w.flows {
 			if f.writer == p && f.to == peer && !f.isBroken && !f.sawEOF {
@@ -52,6 +53,9 @@ func (p *Process) HangUp(peer int, closeSession func() error, ends []error) erro
 	}
 	return err
 }
+
+// MayHangUp reports whether a HangUp would now leave anything to check.
+func (w *World) MayHangUp() bool { return w.hasHungUp && len(w.flows) > 0 && w.Tally.Waived == "" }
 
 func (w *World) newDebt(f *flow, ends []error) *debt {
 	switch {

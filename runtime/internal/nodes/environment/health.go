@@ -24,8 +24,8 @@ type health struct {
 	slowFor time.Duration // for how long readers have been stalled without a break
 }
 
-// slowReader is the callback of [StreamEnd.Drain]. Any application may be that slow, so up to a timeout it is no fault.
-const slowReader = "reader"
+// SlowReader is the callback of [StreamEnd.Drain]. Any application may be that slow, so up to a timeout it is no fault.
+const SlowReader = "reader"
 
 // passHealth is called when time has passed.
 func (w *World) passHealth(d time.Duration) {
@@ -42,7 +42,7 @@ func (w *World) passHealth(d time.Duration) {
 	}
 }
 
-func (t trouble) slowsReader() bool { return t.Verb == course.Stall && t.Callback == slowReader }
+func (t trouble) slowsReader() bool { return t.Verb == course.Stall && t.Callback == SlowReader }
 
 // isCalmSince reports whether no fault has been in force since a time on the network's clock. Clocks that have drifted
 // apart stay so, and liars never stop.

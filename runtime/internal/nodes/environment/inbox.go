@@ -28,11 +28,7 @@ func (w *World) takeArriving(from, to int) any {
 	if w.spec.Faulty.Has(to) {
 		w.hear(from, to, message)
 	}
-	if w.spec.Faulty.Has(from) { // it may speak in any name
-		w.machines[to].endSilences(w.all())
-	} else {
-		w.machines[to].endSilences(course.Only(from))
-	}
+	w.machines[to].hearFrom(from)
 	if p, ok := message.(*sockets.Packet); ok && p.Kind() == "RST" { // TCP may drop data then
 		w.forgiveDebts(from, to)
 	}

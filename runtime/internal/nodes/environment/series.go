@@ -87,7 +87,7 @@ func (w *World) endSeries() {
 // isDisturbed reports whether any fault is in force.
 func (w *World) isDisturbed() bool { return len(w.troubles) > 0 || w.hasFaultBeyondReaders() }
 
-// hasFaultBeyondReaders is like isDisturbed, but ignores the stalls of [slowReader].
+// hasFaultBeyondReaders is like isDisturbed, but ignores the stalls of [SlowReader].
 func (w *World) hasFaultBeyondReaders() bool {
 	n := &w.network
 	hasTrouble := slices.ContainsFunc(w.troubles, func(t trouble) bool { return !t.slowsReader() })
@@ -96,7 +96,7 @@ func (w *World) hasFaultBeyondReaders() bool {
 	}
 	for id := range w.machines {
 		m := &w.machines[id]
-		isDelayed := slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSleep && h.callback != slowReader })
+		isDelayed := slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSleep && h.callback != SlowReader })
 		if !m.runs() || isDelayed || m.crashAwaitsCall() || n.held[id] != 0 {
 			return true
 		}

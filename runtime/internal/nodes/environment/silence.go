@@ -51,6 +51,15 @@ func (m *machine) newSilences() (list []silence) {
 	return list
 }
 
+// hearFrom notes that the node gets something from another.
+func (m *machine) hearFrom(from int) {
+	if m.w.spec.Faulty.Has(from) { // it may speak in any name
+		m.endSilences(m.w.all())
+	} else {
+		m.endSilences(course.Only(from))
+	}
+}
+
 // endSilences restarts the silences that are about any of the peers.
 func (m *machine) endSilences(peers course.Set) {
 	if m.process == nil {

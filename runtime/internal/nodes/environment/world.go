@@ -35,6 +35,7 @@ type World struct {
 	HasConns  bool           // a node has had a TCP connection in any run
 	AsksMild  bool           // the harness has asked whether a run is mild
 	Catalog   tamper.Catalog // the fields that the search has learned for its lies
+	hasHungUp bool           // a node has called HangUp in any run
 	listener  ijon.Listener
 	places
 

@@ -24,6 +24,8 @@ type Machine interface {
 	Transmit(to int, p *Packet)
 	// Schedule calls f on a goroutine of the process, once d has passed.
 	Schedule(d time.Duration, f func())
+	// NoteRead is called when the process reads from a stream, which may be long after the data has arrived.
+	NoteRead(from int)
 }
 
 // A Host has the sockets of a process.

@@ -156,6 +156,7 @@ func (s *stream) take(most int) ([]byte, error) {
 	}
 	data := s.unread.Next(most)
 	s.read += len(data)
+	s.host.Machine.NoteRead(s.peer.host.Node)
 	if 2*(s.read-s.reported) >= s.host.Window && !s.isBroken && !s.gotFIN {
 		s.reported = s.read
 		s.send(&Packet{kind: window, limit: s.read + s.host.Window})

@@ -128,7 +128,7 @@ func (s *Search) acceptanceAt(op, node int) float64 {
 
 // aim returns the node on which to call an operation that was drawn for a node, or no node if the call is put off.
 func (s *Search) aim(op int, node course.Set) course.Set {
-	if s.excuses.forbids(op) && s.model == nil {
+	if s.forbids(op) && s.model == nil {
 		return 0
 	}
 	callees := s.world.Callees(op)

@@ -52,7 +52,11 @@ func (s *Search) appendMild(steps []course.Step) []course.Step {
 	}
 	if ops := len(s.setup().Ops); ops > 0 && s.chance(r.callShare) {
 		b := s.newBuilder(steps, victim{node: s.Intn(s.setup().Nodes)})
-		b.addCall(s.Intn(ops), b.victim)
+		op := s.Intn(ops)
+		if s.endsSession(op) && !s.forbids(op) && s.world.MayHangUp() && s.chance(lastWritesShare) {
+			b.addLastWrites()
+		}
+		b.addCall(op, b.victim)
 		return b.steps
 	}
 	wait := s.world.Latency() // so that a fault can meet each message

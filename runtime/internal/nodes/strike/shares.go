@@ -95,12 +95,13 @@ const (
 
 // These numbers shape calls and mild runs; see calls.go and mild.go.
 const (
-	unaimedShare   = 0.1 // the share of calls that go to their drawn node, however likely it is to reject them
-	mostOwed       = 8   // calls that wait until some node is likely to accept them
-	owedShare      = 0.5 // the chance that a step looks for such a node
-	likelyAccepted = 0.6
-	mildShare      = 0.25 // the share of runs that are mild, if the harness asks for them
-	resetShare     = 0.1  // the share of runs with resets, which end a session that does not connect again
+	unaimedShare    = 0.1 // the share of calls that go to their drawn node, however likely it is to reject them
+	mostOwed        = 8   // calls that wait until some node is likely to accept them
+	owedShare       = 0.5 // the chance that a step looks for such a node
+	likelyAccepted  = 0.6
+	mildShare       = 0.25 // the share of runs that are mild, if the harness asks for them
+	lastWritesShare = 0.7  // the chance that such a run leaves data unread when it ends a session
+	resetShare      = 0.1  // the share of runs with resets, which end a session that does not connect again
 )
 
 // These numbers shape the runs with faulty nodes; see lies.go and twins.go.
