@@ -100,7 +100,7 @@ func TestShortSilencesUnderAllFaults(t *testing.T) {
 }
 
 func TestRulesOfSilence(t *testing.T) {
-	// Only the node b has anything to do. The operation x does it for n seconds.
+	// Only the node b has anything to do. The operation x makes that true for n seconds.
 	harness := func(declare func(c *puppets, holds func(*puppet) bool)) func(*puppets) {
 		return func(c *puppets) {
 			isDone := false
@@ -109,6 +109,7 @@ func TestRulesOfSilence(t *testing.T) {
 				isDone = true
 				p.After(time.Duration(n)*time.Second, func() { isDone = false })
 			})(c)
+			c.Op("undo", func(*puppet, Request) { isDone = false })
 			c.Op("work", func(p *puppet, _ Request) { p.MayStall("work") })
 			declare(c, func(p *puppet) bool { return p.ID != 1 || isDone })
 		}
@@ -125,6 +126,7 @@ func TestRulesOfSilence(t *testing.T) {
 		{"long", isolated, halves("wait"), "done: b has heard nothing from a c" + rest},
 		{"in time", isolated, halves("do x n=9 on b"), ""},
 		{"for a moment", isolated, halves("do x n=1 on b"), ""},
+		{"for no time", isolated, halves("do x n=9 on b; do undo on b"), ""},
 		{"no longer", isolated, "do x n=1 on b; after 7s: wait", "done: b has heard nothing from a c" + rest},
 		{"a message", isolated, halves("do send on a"), ""},
 		{"a lost message", isolated, "partition a from b; " + halves("do send on a"), "done: b has heard nothing from a c" + rest},

@@ -186,6 +186,7 @@ func (m *machine) run(t task) {
 		m.traceState()
 	}
 	w.checkAlways()
+	m.reviewSilences()
 	if m.restarts && !w.over {
 		m.start()
 	}

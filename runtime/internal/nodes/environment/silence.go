@@ -101,10 +101,7 @@ func (m *machine) passSilence(s *silence, d time.Duration) {
 	if s.lasted <= w.Latency() || w.over { // a gap between two messages is not worth a call
 		return
 	}
-	m.inspect()
-	if s.check.Holds(m.node, s.peers.First()) {
-		s.falseFor = 0
-	} else {
+	if !m.satisfies(s) {
 		s.falseFor += d
 		s.wasFalse = true
 	}
@@ -117,4 +114,26 @@ func (m *machine) passSilence(s *silence, d time.Duration) {
 			course.Name(m.id), s.peers, s.check.Within)
 		s.restart() // in case the failure is known
 	}
+}
+
+// reviewSilences is called after a task, since a condition may be true only until the next one, with no time between.
+func (m *machine) reviewSilences() {
+	if m.process == nil {
+		return
+	}
+	for i := range m.process.silences {
+		if s := &m.process.silences[i]; s.falseFor > 0 && !m.isImpaired() {
+			m.satisfies(s)
+		}
+	}
+}
+
+// satisfies evaluates the condition of a silence. If that is true, the node gets its whole time again.
+func (m *machine) satisfies(s *silence) bool {
+	m.inspect()
+	holds := s.check.Holds(m.node, s.peers.First())
+	if holds {
+		s.falseFor = 0
+	}
+	return holds
 }
