@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"testing"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/nodes"
 	"go.etcd.io/raft/v3"
@@ -36,6 +37,9 @@ func FuzzRaft(f *testing.F) {
 		c.Describe = describe
 		declareOperations(c)
 		declareLiveness(c, run)
+		if run.config.CheckQuorum { // a leader looks for its quorum once in an election timeout
+			c.WhileIsolated("an isolated leader steps down", 2*time.Duration(run.config.ElectionTick)*tick, (*node).needNotStepDown)
+		}
 	})
 }
 

@@ -2,7 +2,11 @@ package etcdraft
 
 // This file counts members and quorums independently of raft, for the checks.
 
-import "slices"
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+)
 
 func (n *node) isVoter(id uint64) bool {
 	return slices.Contains(n.members.Voters, id) || slices.Contains(n.members.VotersOutgoing, id)
@@ -26,6 +30,13 @@ func (c *cluster) isMajority(voters []uint64, holds func(peer *node) bool) bool 
 		}
 	}
 	return len(voters) == 0 || count > len(voters)/2
+}
+
+// needNotStepDown reports whether n may stay as it is without its peers. Raft restarts its election timeout at each
+// request for a transfer.
+func (n *node) needNotStepDown() bool {
+	isItself := func(peer *node) bool { return peer == n }
+	return n.status.RaftState != raft.StateLeader || n.status.LeadTransferee != raft.None || n.isQuorum(isItself)
 }
 
 // canRecover reports whether the present nodes are a quorum for n, and one of them can be elected.

@@ -57,6 +57,8 @@ func FuzzQUIC(f *testing.F) {
 		if c.ChooseBool("closes") {
 			c.Op("close", (*node).close, nodes.AtMost(4))
 			c.Op("relisten", (*node).relisten, nodes.On(server), nodes.AtMost(1))
+		} else { // the client dials if it has no connection
+			c.Accepts("send", 10*time.Second, func(n *node) bool { return n.env.ID == client })
 		}
 		switch c.Choose("moves", "no", "migrate", "rebind") {
 		case "migrate":

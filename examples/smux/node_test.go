@@ -4,6 +4,7 @@ package smux
 import (
 	"errors"
 	"io"
+	"reflect"
 	"testing"
 	"time"
 
@@ -56,6 +57,10 @@ func FuzzSession(f *testing.F) {
 			c.Op("hangup", (*node).hangUp, nodes.AtMost(1))
 		}
 
+		if !config.KeepAliveDisabled {
+			// Smux looks for traffic once in a timeout, and a blocked ping can delay that.
+			c.WhileIsolated("the keepalive ends the session", 2*config.KeepAliveTimeout+config.KeepAliveInterval, (*node).isClosedOrFull)
+		}
 		c.Returns()
 		c.Stops(func(n *node) { n.session.Close() })
 	})
@@ -73,8 +78,9 @@ type node struct {
 type stream struct {
 	*nodes.Stream
 	raw     *smux.Stream
-	writers int  // calls of write that have not returned
-	ended   bool // this node writes no more
+	writers int           // calls of write that have not returned
+	ended   bool          // this node writes no more
+	isRead  chan struct{} // closed when its reader has returned
 }
 
 func start(env *nodes.Env[any], config *smux.Config, use usage) *node {
@@ -97,18 +103,23 @@ func start(env *nodes.Env[any], config *smux.Config, use usage) *node {
 	return n
 }
 
+// isClosedOrFull excuses a session whose buffer is full. It reads no pings then, so smux keeps it on purpose.
+func (n *node) isClosedOrFull() bool {
+	return n.session.IsClosed() || reflect.ValueOf(n.session).Elem().FieldByName("bucket").Int() <= 0
+}
+
 // add takes a new stream, and reports whether the session still works. If not, it closes the session.
 func (n *node) add(raw *smux.Stream, err error) bool {
 	if err != nil {
 		n.env.GaveUp(err)
-		n.session.Close()
+		n.closeAfter(err)
 		return false
 	}
 	var conn io.ReadWriteCloser = raw
 	if n.copies {
 		conn = newCopier(raw)
 	}
-	s := &stream{Stream: n.env.Stream(1-n.env.ID, raw.ID(), conn), raw: raw}
+	s := &stream{Stream: n.env.Stream(1-n.env.ID, raw.ID(), conn), raw: raw, isRead: make(chan struct{})}
 	if n.shares {
 		s.AllowLoss() // the bytes of concurrent writes have no order
 	}
@@ -117,8 +128,21 @@ func (n *node) add(raw *smux.Stream, err error) bool {
 	return true
 }
 
+// closeAfter closes a session that has failed. That drops unread data, so after the peer's close the readers go first.
+func (n *node) closeAfter(err error) {
+	if err != io.EOF && err != io.ErrUnexpectedEOF {
+		n.session.Close()
+		return
+	}
+	for _, s := range n.streams {
+		<-s.isRead
+	}
+	n.env.HangUp(1-n.env.ID, n.session.Close)
+}
+
 // read reads a stream to its end.
 func (n *node) read(s *stream) {
+	defer close(s.isRead)
 	if err := s.Drain(); err != io.EOF {
 		s.Close()
 		return
@@ -231,11 +255,10 @@ func (n *node) close(r nodes.Request) {
 
 // hangUp closes the streams and then the session, as the client in smux's README does.
 func (n *node) hangUp(nodes.Request) {
-	n.env.Excuse("a node had closed its session")
 	for _, s := range n.streams {
 		if s.end() {
 			s.Close()
 		}
 	}
-	n.session.Close()
+	n.env.HangUp(1-n.env.ID, n.session.Close)
 }

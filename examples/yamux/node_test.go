@@ -50,6 +50,11 @@ func FuzzSession(f *testing.F) {
 			c.Op("goaway", (*node).goAway, nodes.AtMost(1))
 		}
 
+		if config.EnableKeepAlive {
+			// A ping may take one timeout to be sent, and another to be answered.
+			c.WhileIsolated("the keepalive ends the session", config.KeepAliveInterval+2*config.ConnectionWriteTimeout, (*node).isClosed)
+		}
+		c.Accepts("ping", 2*time.Second, nil)
 		c.Returns()
 		c.Stops(func(n *node) { n.session.Close() })
 	})
@@ -112,6 +117,8 @@ func start(env *nodes.Env[any], config *yamux.Config, replies bool) *node {
 	}
 	return n
 }
+
+func (n *node) isClosed() bool { return n.session.IsClosed() }
 
 // add takes a new stream. After an error it returns nil, and closes the session unless the peer has only refused.
 func (n *node) add(raw *yamux.Stream, err error) *stream {
@@ -219,8 +226,13 @@ func (n *node) shrink(r nodes.Request) {
 	}
 }
 
-func (n *node) ping(nodes.Request) {
-	if _, err := n.session.Ping(); err != nil && n.env.Mild() && !n.session.IsClosed() {
+func (n *node) ping(r nodes.Request) {
+	_, err := n.session.Ping()
+	if err == nil {
+		return
+	}
+	n.env.Reject(r.ID)
+	if n.env.Mild() && !n.session.IsClosed() {
 		n.env.GaveUp(err)
 	}
 }
@@ -230,7 +242,4 @@ func (n *node) goAway(nodes.Request) {
 	n.session.GoAway()
 }
 
-func (n *node) hangUp(nodes.Request) {
-	n.env.Excuse("a node had closed its session")
-	n.session.Close()
-}
+func (n *node) hangUp(nodes.Request) { n.env.HangUp(1-n.env.ID, n.session.Close, io.EOF) }

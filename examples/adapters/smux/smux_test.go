@@ -22,7 +22,9 @@ func FuzzSession(f *testing.F) {
 		config.MaxFrameSize = c.ChooseInt("frame", 32768, 4096)
 		config.MaxStreamBuffer = c.ChooseInt("streambuffer", 65536, 8192)
 		config.MaxReceiveBuffer = config.MaxStreamBuffer * c.ChooseInt("sessionbuffers", 64, 1)
-		if !c.ChooseBool("keepalive") {
+		if c.ChooseBool("keepalive") {
+			c.WhileIsolated("the keepalive ends the session", 70*time.Second, func(n *node) bool { return n.session.IsClosed() })
+		} else {
 			config.KeepAliveInterval = 24 * time.Hour
 			config.KeepAliveTimeout = 48 * time.Hour
 		}
@@ -136,7 +138,4 @@ func (n *node) close(r nodes.Request) {
 	}
 }
 
-func (n *node) hangUp(nodes.Request) {
-	n.env.Excuse("a node had closed its session")
-	n.session.Close()
-}
+func (n *node) hangUp(nodes.Request) { n.env.HangUp(1-n.env.ID, n.session.Close) }
