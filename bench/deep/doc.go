@@ -55,4 +55,9 @@
 //
 // The directory liars has the rules for harnesses with a faulty node. These copies keep the annotations of their
 // examples.
+//
+// # The figure sessions
+//
+// The directory sessions undoes a fix of smux and one of yamux, in the releases that their examples use. Only a check
+// during a fault or after a close sees these bugs. The searches get no settings, and go on past the other bugs.
 package deep

@@ -75,6 +75,10 @@ var Figures = []Figure{
 		Sets: []string{Fixed}, Arms: defaultAlone, Limit: seconds(5), Seeds: 3, list: deepSubjects("liars-cost"), tables: (*report).costOfRuns,
 	},
 	{
+		Name: "sessions", About: "bugs of smux and yamux that show during a fault, or after a close",
+		Sets: []string{Injected}, Arms: defaultAlone, Limit: seconds(60), list: deepSubjects("sessions"), tables: (*report).bugs,
+	},
+	{
 		Name: "raft-crosses", About: "the rare bins of the five goals of the example of etcd/raft, beside the specialized simulator",
 		Sets: []string{Unmodified}, Limit: seconds(3), Seeds: 10, list: crossSubjects, tables: (*report).crosses,
 		Arms: []string{runner.Random, runner.Swarm, "simulator-swarm", "goal-election", "goal-membership", "goal-replication", "goal-reads", "goal-recovery"},
