@@ -22,11 +22,11 @@ func FuzzSession(f *testing.F) {
 		config.MaxFrameSize = c.ChooseInt("frame", 32768, 4096)
 		config.MaxStreamBuffer = c.ChooseInt("streambuffer", 65536, 8192)
 		config.MaxReceiveBuffer = config.MaxStreamBuffer * c.ChooseInt("sessionbuffers", 64, 1)
-		if c.ChooseBool("keepalive") {
-			c.WhileIsolated("the keepalive ends the session", 70*time.Second, func(n *node) bool { return n.session.IsClosed() })
-		} else {
+		if !c.ChooseBool("keepalive") {
 			config.KeepAliveInterval = 24 * time.Hour
 			config.KeepAliveTimeout = 48 * time.Hour
+		} else if config.MaxReceiveBuffer >= 4<<20 { // smux keeps a session whose buffer is full
+			c.WhileIsolated("the keepalive ends the session", 70*time.Second, func(n *node) bool { return n.session.IsClosed() })
 		}
 		c.Start = func(env *nodes.Env[any]) *node { return start(env, config) }
 
