@@ -115,8 +115,12 @@ func (w *World) onPoint(callers, goroutine uint64) {
 	if a.at == nil || !p.mayHold() {
 		return
 	}
-	isFirst := a.from != 0 && w.entries[goroutine] != entry{a.from, draw.Repeats}
-	if !a.at.IsAccess || !isFirst {
+	if a.from == 0 {
+		delete(w.entries, goroutine)
+		p.mayStopAt(a.at)
+		return
+	}
+	if !a.at.IsAccess || w.entries[goroutine] == (entry{a.from, draw.Repeats}) {
 		p.mayStopAt(a.at)
 	}
 	w.entries[goroutine] = entry{a.from, draw.Repeats}

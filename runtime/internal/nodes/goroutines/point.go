@@ -78,48 +78,51 @@ func CurrentPoint() (p Point, entry uint64, ok bool) {
 	for more := true; more && len(callers) < mostCallers; {
 		var f runtime.Frame
 		f, more = frames.Next()
-		switch access := accesses[path.Base(f.Function)]; {
-		case p.Operation == "" && access != "":
-			p.Operation, p.IsAccess = access, true
-			_, more = frames.Next() // the rewriter's function
+		switch {
 		case p.Operation == "":
-			p.Operation = operations[f.Function]
-		case !slices.Contains(goBetweens, f.Function):
+			if p.Operation, p.IsAccess = accesses[path.Base(f.Function)]; p.IsAccess {
+				_, more = frames.Next() // the rewriter's function
+			} else {
+				p.Operation = operations[f.Function]
+			}
+		case slices.Contains(goBetweens, f.Function):
+		case len(callers) == 0 && !p.locate(f), p.IsAccess && hidesAccesses(f):
+			return p, 0, false
+		default:
 			callers = append(callers, f)
 		}
-	}
-	if len(callers) == 0 || p.IsAccess && slices.ContainsFunc(callers, hidesAccesses) {
-		return p, 0, false
 	}
 	if i := slices.IndexFunc(callers, isOfHarness); i >= 0 {
 		for _, f := range ordered.Head(callers[i:], 2) { // the first may be a helper
 			entry = hashing.Fold(entry, uint64(f.PC))
 		}
 	}
-	f := callers[0]
-	importPath, function := splitName(f)
+	return p, entry, len(callers) > 0
+}
+
+// locate completes a point with the frame that has asked for its operation, and reports whether the point counts.
+func (p *Point) locate(f runtime.Frame) bool {
+	importPath, function := splitName(closure.ReplaceAllString(f.Function, ""))
 	p.Func, p.File, p.Line = path.Base(importPath)+"."+function, f.File, f.Line
 	if isInTest(f) {
 		// A harness may rely on its variables between two waits, and an unlock is no wait.
-		return p, entry, p.Operation != "unlock"
+		return p.Operation != "unlock"
 	}
-	return p, entry, slices.Contains(ijon.ServerPackages(), importPath)
+	return slices.Contains(ijon.ServerPackages(), importPath)
 }
-
-// evaluates matches the function in which the rewriter's code evaluates an annotation that has calls.
-var evaluates = regexp.MustCompile(`\.ijongo\w*evaluate$`)
 
 // hidesAccesses reports whether the accesses below a frame are no points. An annotation has to see a single state, and
 // only the first run of a process may get into a sync.Once.
 func hidesAccesses(f runtime.Frame) bool {
-	return f.Function == "sync.(*Once).doSlow" || evaluates.MatchString(f.Function)
+	isAnnotation := strings.HasSuffix(f.Function, "_evaluate") && strings.Contains(f.Function, ".ijongo")
+	return isAnnotation || f.Function == "sync.(*Once).doSlow"
 }
 
 func isInTest(f runtime.Frame) bool { return strings.HasSuffix(f.File, "_test.go") }
 
 // isOfHarness reports whether a frame is the user's, and outside the code under test.
 func isOfHarness(f runtime.Frame) bool {
-	importPath, _ := splitName(f)
+	importPath, _ := splitName(f.Function)
 	c := crash.Frame{Func: f.Function}
 	return isInTest(f) || !c.Standard() && !c.Own() && !slices.Contains(ijon.ServerPackages(), importPath)
 }
@@ -127,9 +130,9 @@ func isOfHarness(f runtime.Frame) bool {
 // closure matches what the compiler appends to the name of a function for a closure or an instance.
 var closure = regexp.MustCompile(`\[\.\.\.\]|(\.func\d|\.gowrap\d|\.deferwrap\d|-range\d).*`)
 
-// splitName returns the package of a frame, and the name of the declared function around its code.
-func splitName(f runtime.Frame) (importPath, function string) {
-	dir, name := path.Split(closure.ReplaceAllString(f.Function, ""))
+// splitName returns the package of a function, and the rest of its name.
+func splitName(full string) (importPath, function string) {
+	dir, name := path.Split(full)
 	last, function, _ := strings.Cut(name, ".")
 	if unescaped, err := url.PathUnescape(last); err == nil { // the linker escapes the dot of yaml.v3
 		last = unescaped
