@@ -80,6 +80,7 @@ func (d *draft) connect(file *nodeFile, all []constructor) {
 	d.nodes = 2
 	if l.hasStream(a, client) && l.hasStream(b, server) {
 		file.StreamType = d.std("io") + ".ReadWriteCloser"
+		file.HangsUp = file.Stops && !slices.Contains(a.links, packetsLink) && !l.traits.needsDatagrams()
 	}
 	if types.Identical(a.result, b.result) {
 		file.Setups = []*setup{d.side(file, a, client, "lib", b), d.side(file, b, server, "lib", a)}
@@ -128,14 +129,14 @@ func (d *draft) side(file *nodeFile, c constructor, r role, field string, peer c
 
 // open adds the statements that declare the variable of a link.
 func (d *draft) open(s *setup, l link, peer constructor) {
-	switch traits := d.library.traits; {
+	switch {
 	case l == listenerLink:
 		s.assign(string(l), `n.env.Listen("tcp", "")`, true)
 	case l == packetsLink:
 		s.assign(string(l), `n.env.ListenPacket("udp", "")`, true)
 	case slices.Contains(peer.links, listenerLink) && !slices.Contains(peer.links, connLink):
 		s.assign(string(l), `n.env.Dial("tcp", nodes.Addr(1).String())`, true)
-	case traits.retransmits && !traits.readsStream:
+	case d.library.traits.needsDatagrams():
 		s.add(`// The library seems to retransmit lost packets. If it needs a reliable stream, write "tcp" at both ends.`)
 		s.assign(string(l), `n.env.Connect("udp", 1-n.env.ID)`, false)
 	default:

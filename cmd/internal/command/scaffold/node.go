@@ -29,6 +29,7 @@ type nodeFile struct {
 	Stubs      []stub
 	StreamType string // that of the stream which the nodes share, or ""
 	Stops      bool   // the library can be closed
+	HangsUp    bool   // it closes a stream over TCP, so the peer should still get all that was written
 
 	// For a node without setups:
 	Name    string // of the library's import

@@ -101,10 +101,10 @@ func TestNode(t *testing.T) {
 		{"file", `import "os"; func Open(path string) *Node { os.Create(path); return nil }`, `kv.Open(n.dir + "/path")`},
 		{"files without a path", `import "os"; func New() *Node { os.Create("x"); return nil }`, "dir: env.Dir()\nperhaps with"},
 		{"one constructor", `import "net"; func New(c net.Conn, initiator bool) *Node` + stream,
-			"kv.New(conn, true)\nkv.New(conn, false)\nn.attach(lib)\nConnect(\"tcp\"\nc.Stops\nc.Returns"},
+			"kv.New(conn, true)\nkv.New(conn, false)\nn.attach(lib)\nConnect(\"tcp\"\nc.Stops\nc.Returns\nenv.HangUp"},
 		{"two types", `import ("context"; "net"); type Listener struct{}; func (*Listener) Accept(context.Context) (*Node, error)
 			func Dial(net.PacketConn, net.Addr) (*Node, error); func Listen(net.PacketConn) *Listener` + stream,
-			"n.client = lib\nn.server = lib\nlib.Accept(context.Background())\nnodes.Addr(1-n.env.ID)\n!c.Stops"},
+			"n.client = lib\nn.server = lib\nlib.Accept(context.Background())\nnodes.Addr(1-n.env.ID)\n!c.Stops\n!HangUp"},
 		{"connection and stub", `import "net"; type Handler interface{ Handle() }; func Dial(net.Conn, Handler) *Node
 			func Accept(net.Conn, Handler) *Node`, "kv.Dial(conn, &handler{n})\nkv.Accept(conn, &handler{n})\n(*node).request"},
 		{"codec", `import "io"; type Codec interface{ Next() }; func Plain(io.ReadWriteCloser) Codec; func New(Codec) *Node

@@ -40,6 +40,9 @@ var (
 	lossName = regexp.MustCompile(`(?i)retransmi|resend|datagram|mtu$`)
 )
 
+// needsDatagrams reports whether the library's connection seems to be one of UDP.
+func (t traits) needsDatagrams() bool { return t.retransmits && !t.readsStream }
+
 // traitsOf reads a library, and the packages that it is made of.
 func traitsOf(library *packages.Package, all []*packages.Package) traits {
 	t := traits{directories: map[string]bool{}, mayBeNil: map[string]bool{}}
