@@ -101,7 +101,7 @@ func (d *draft) step(s *course.Step) {
 	}
 	number(d, &s.Lie.By)
 	number(d, &s.Lie.Nth)
-	d.flags(&s.Lie.Every)
+	d.flags(&s.Lie.Every, &s.Lie.IsMissing)
 	d.text(&s.Lie.Kind, &s.Lie.Field, &s.Lie.To, &s.Lie.As)
 }
 
