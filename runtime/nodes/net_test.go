@@ -104,6 +104,8 @@ func TestConnectionsOfGoroutines(t *testing.T) {
 		{"tcp", "do read on b; powercut a; after 14s: do mark on b", "b marks; b " + reset},
 		{"tcp", "do read on b; powercut a for 0s; do write on b; after 1s: do mark on b", "b " + reset + "; b marks"},
 		{"tcp", "do write on a; after 1s: do close on b; do read on a", "a " + reset},
+		{"tcp", "block a to b for 1s; " + two + "do close on a; do write on b; after 5s: do write on b", "b " + reset + "; b wrote 0; b " + brokenPipe},
+		{"tcp", "do write on b; after 1s: block a to b for 1s; " + two + "do close on a", "b " + reset},
 	} {
 		if got := playTalkers(t, c.network, c.steps); got != c.want {
 			t.Errorf("%s: %s\n got: %s\nwant: %s", c.network, c.steps, got, c.want)

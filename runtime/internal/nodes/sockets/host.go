@@ -173,6 +173,9 @@ func (h *Host) Receive(from int, p *Packet) {
 		p.arrived = p.IsSegment()
 		handle(p)
 	} else if answer := p.Refuse(); answer != nil && !awaitsConnect {
+		if p.to != nil && p.to.host == h {
+			p.to.isBroken = true // a closed stream that resets its peer gives up what it has yet to deliver
+		}
 		h.transmit(answer)
 	}
 }

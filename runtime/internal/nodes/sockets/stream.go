@@ -220,6 +220,7 @@ func (s *stream) Close() error {
 	}
 	if p := s.closingSegment(); p != nil {
 		s.send(p)
+		s.isBroken = p.kind == rst // nothing else is then sent again
 	}
 	s.unlist()
 	return nil
