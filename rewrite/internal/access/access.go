@@ -32,6 +32,8 @@ var (
 	writeName = regexp.MustCompile(`^(Write|Fprint|Flush|Encode|Copy|ReadFrom)`)
 	sendName  = regexp.MustCompile(`^(?i:send|broadcast|write)`)
 
+	atomicName = regexp.MustCompile(`^(Load|Store|Swap|CompareAndSwap|LoadOrStore)$`)
+
 	filePackages = []string{"os", "io/fs", "io/ioutil", "path/filepath", "syscall", "golang.org/x/sys/unix"}
 )
 
@@ -40,7 +42,7 @@ func Of(info *types.Info, pkg *types.Package, call *ast.CallExpr) Kind {
 	callee := typeutil.Callee(info, call)
 	fn, isFunc := callee.(*types.Func)
 	if !isFunc {
-		if _, isVariable := callee.(*types.Var); isVariable && sendName.MatchString(callee.Name()) {
+		if _, isVariable := callee.(*types.Var); isVariable && (sendName.MatchString(callee.Name()) || isLikeWrite(callee.Type())) {
 			return Write
 		}
 		return None
@@ -64,6 +66,8 @@ func Of(info *types.Info, pkg *types.Package, call *ast.CallExpr) Kind {
 	switch name := fn.FullName(); {
 	case fn.Pkg().Name() == "atomic": // also such as go.uber.org/atomic
 		return Atomic
+	case isDynamic && atomicName.MatchString(fn.Name()):
+		return Atomic
 	case strings.HasPrefix(name, "(*sync.Map)."):
 		return Map
 	case fn.Name() == "TryLock" || fn.Name() == "TryRLock":
@@ -81,6 +85,13 @@ func Of(info *types.Info, pkg *types.Package, call *ast.CallExpr) Kind {
 func returnsError(sig *types.Signature) bool {
 	n := sig.Results().Len()
 	return n > 0 && sig.Results().At(n-1).Type() == types.Universe.Lookup("error").Type()
+}
+
+// isLikeWrite reports whether a variable has the type of the method value conn.Write.
+func isLikeWrite(t types.Type) bool {
+	sig, ok := t.Underlying().(*types.Signature)
+	isForBytes := ok && sig.Params().Len() == 1 && sig.Params().At(0).Type().String() == "[]byte"
+	return isForBytes && sig.Results().Len() == 2 && sig.Results().At(0).Type() == types.Typ[types.Int] && returnsError(sig)
 }
 
 // isInMemory reports whether an operand is like a bytes.Buffer or a hash.Hash.
