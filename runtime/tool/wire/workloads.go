@@ -95,3 +95,6 @@ func (w *Workloads) Plus(more *Workloads) (sum *Workloads) {
 // ExcusedRecovery begins the key of a note in [Workloads].Allowed if the recovery of nodes was not checked.
 // All other such notes say what a cluster has tolerated.
 const ExcusedRecovery = "the recovery, because "
+
+// GaveUp follows ExcusedRecovery if env.GaveUp is the reason. Such a run does not count among those that did some work.
+const GaveUp = "a node had given up"

@@ -190,7 +190,7 @@ func mostlyUnfinished(p *Progress) string {
 	}
 	if p.Account != nil && p.Account.Nodes != nil && p.Workloads != nil {
 		for _, note := range p.Workloads.Allowed {
-			if note.Runs > most {
+			if note.Runs > most && note.Key != wire.ExcusedRecovery+wire.GaveUp {
 				most, why = note.Runs, "they left out "+quote.Line(note.Key)+" (make that rarer; if an operation ends the session on purpose, give it nodes.AtMost(1))"
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Mild bounds the faults that must not matter. Whether a run is mild follows from its steps, so it stays true when a
@@ -73,15 +74,12 @@ func (p *Process) IsMild() bool {
 // WasMild reports whether the latest run has had faults, and has stayed within the bounds.
 func (w *World) WasMild() bool { return w.mildness.faults > 0 && !w.mildness.isOver }
 
-// gaveUp is the reason for which GaveUp waives checks.
-const gaveUp = "a node had given up"
-
 // GaveUp fails a mild run, and otherwise waives the checks of liveness.
 func (p *Process) GaveUp(err error) {
 	if p.isJudged() {
 		p.forbidGivingUp("gives up", err)
 		t := &p.machine.w.Tally
-		t.Waived = cmp.Or(t.Waived, gaveUp)
+		t.Waived = cmp.Or(t.Waived, wire.GaveUp)
 	}
 }
 

@@ -2,6 +2,8 @@
 
 package environment
 
+import "github.com/ijongo/ijongo/runtime/tool/wire"
+
 // This file says what the latest run is worth to a search: whether its nodes had work, and its checks something to judge.
 
 // HasWorked reports whether a node has accepted a request. Without operations, nodes work by themselves.
@@ -16,7 +18,7 @@ func (w *World) HasWorked() bool {
 
 // HasGivenUp reports whether a node has given up after faults that allow it to. That is the end for which the search
 // has drawn those faults, and the mild runs test the rest.
-func (w *World) HasGivenUp() bool { return w.Tally.Waived == gaveUp }
+func (w *World) HasGivenUp() bool { return w.Tally.Waived == wire.GaveUp }
 
 // Taken returns how many calls of an operation have returned without a response, as those do that need none. A call on
 // a node that has crashed since does not count, because that node might still have rejected it.

@@ -41,7 +41,9 @@ func (b *stepBuilder) addLastWrites() {
 
 // learnExcuses is called after a run.
 func (s *Search) learnExcuses() {
-	s.excuses.runs++
+	if !s.world.HasGivenUp() { // the verdict leaves out such runs too
+		s.excuses.runs++
+	}
 	if t := &s.world.Tally; t.IsWaivedByOp && s.setup().Ops[t.WaivingOp].Most == 1 {
 		s.excuses.by[t.WaivingOp] = true
 		s.excuses.excused++
