@@ -86,7 +86,8 @@ func buildCounts(t *testing.T) (exe string) {
 	t.Helper()
 	dir := t.TempDir()
 	var sources []string
-	for _, pattern := range []string{"*.go", "tool/afl/*.go", "internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
+	for _, pattern := range []string{"*.go", "tool/afl/*.go", "tool/ordered/*.go",
+		"internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

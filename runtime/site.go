@@ -162,7 +162,7 @@ func Reach(site int) {
 
 // Spin ends each iteration of a loop that only polls, as for a spin lock whose holder may be delayed. The simulator lets
 // time pass and other goroutines run if one keeps reading the clock.
-func Spin() { time.Now() }
+func Spin() { _ = time.Now() }
 
 func hear(site int) {
 	if raceEnabled {
