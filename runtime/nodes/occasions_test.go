@@ -11,6 +11,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -32,7 +33,7 @@ func searchOccasions[N Node[M], M any](t *testing.T, describe func(*Cluster[N, M
 			return ijon.ViolationKey(v.Oracle, v.State), applied
 		}
 		for _, o := range w.Tally.Occasions {
-			if o.HasCome {
+			if o.Progress == environment.Applied {
 				applied++
 			}
 		}

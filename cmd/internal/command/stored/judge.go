@@ -111,10 +111,11 @@ var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values ha
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *rules.Verdict) error {
+	isUnchecked := v.Pos == in.Scenario.PosOf("expect", in.Scenario.Expect) && !in.Engine.Servers
 	switch lacking := v.LacksValue(); {
 	case lacking != nil:
 		return in.Scenario.Errorf(lacking.Pos, "%s", quote.Line(lacking.Msg))
-	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0 || v.StageIsGone), v.Result == rules.Unrepeated:
+	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0 || v.StageIsGone || isUnchecked), v.Result == rules.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result == rules.Inapplicable:
 		advice := errTriggerGone

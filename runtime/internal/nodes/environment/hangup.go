@@ -39,7 +39,7 @@ func (p *Process) HangUp(peer int, closeSession func() error, ends []error) erro
 	}
 	if p.isJudged() && !p.IsExcused() {
 		w.hasHungUp = true
-		w.Tally.noteOccasion(checkHungUp, false)
+		w.Tally.noteOccasion(checkHungUp, "", Declared)
 		for _, f := range w.flows {
 			if f.writer == p && f.to == peer && !f.isBroken && !f.sawEOF {
 				f.debt = w.newDebt(f, ends)
@@ -95,7 +95,7 @@ func (w *World) settle(f *flow, err error) {
 		return
 	}
 	d.isSettled = true
-	w.Tally.noteOccasion(checkHungUp, true)
+	w.Tally.noteOccasion(checkHungUp, "", Applied)
 	switch {
 	case f.read < d.bytes && !f.isLossy:
 		d.state = "lost data"

@@ -70,7 +70,7 @@ func (m *machine) dueCheck(op int) *AcceptCheck {
 	if c.Should != nil && !c.Should(m.node) {
 		return nil
 	}
-	w.Tally.noteOccasion(checkAccepted, true)
+	w.Tally.noteOccasion(checkAccepted, w.spec.Ops[op].Name, Applied)
 	return c
 }
 

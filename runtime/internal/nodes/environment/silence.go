@@ -104,10 +104,11 @@ func (m *machine) passSilence(s *silence, d time.Duration) {
 	if !m.satisfies(s) {
 		s.falseFor += d
 		s.wasFalse = true
+		w.Tally.noteOccasion(s.check.Name, "", Watched)
 	}
 	limit := s.check.Within + w.Latency() // a node sets its timers a little after a message has come
 	if s.wasFalse && s.lasted > limit {
-		w.Tally.noteOccasion(s.check.Name, true)
+		w.Tally.noteOccasion(s.check.Name, "", Applied)
 	}
 	if s.falseFor > limit {
 		w.fail(s.check.Name, "", "%s has heard nothing from %v for more than %v, and the condition has been false all that time",

@@ -66,9 +66,19 @@ type Arrival struct {
 
 // An Occasion says whether a run has come to a check that applies only in some runs, such as those with a long fault.
 type Occasion struct {
-	Check   string
-	HasCome bool
+	Check, Op string // the operation is empty unless each has the check on its own
+	Progress  Progress
 }
+
+// A Progress is how near a run has come to such a check.
+type Progress uint8
+
+// The values of a Progress.
+const (
+	Declared Progress = iota
+	Watched           // its condition has been false, but not for long enough
+	Applied
+)
 
 // An OpTally counts the requests of an operation.
 type OpTally struct{ Called, Answered, Rejected int }
@@ -104,7 +114,7 @@ func (w *World) Unchecked(isExpected func(check string) bool) []string {
 	if len(w.flows) > 0 {
 		names = append(names, checkStream)
 	}
-	if len(w.flows) > 0 && !slices.Contains(w.Tally.Occasions, Occasion{checkHungUp, true}) {
+	if len(w.flows) > 0 && !slices.Contains(w.Tally.Occasions, Occasion{Check: checkHungUp, Progress: Applied}) {
 		names = append(names, checkHungUp)
 	}
 	switch {
@@ -166,13 +176,13 @@ func (t *Tally) noteCheck(check, state string) {
 	t.Checks = append(t.Checks, ijon.ViolationKey(check, state))
 }
 
-// noteOccasion notes that the harness has a check, and perhaps that it has applied.
-func (t *Tally) noteOccasion(check string, hasCome bool) {
-	i := slices.IndexFunc(t.Occasions, func(o Occasion) bool { return o.Check == check })
+// noteOccasion notes that the harness has a check, and keeps its furthest progress.
+func (t *Tally) noteOccasion(check, op string, p Progress) {
+	i := slices.IndexFunc(t.Occasions, func(o Occasion) bool { return o.Check == check && o.Op == op })
 	if i < 0 {
-		t.Occasions = append(t.Occasions, Occasion{check, hasCome})
-	} else if hasCome {
-		t.Occasions[i].HasCome = true
+		t.Occasions = append(t.Occasions, Occasion{check, op, p})
+	} else {
+		t.Occasions[i].Progress = max(t.Occasions[i].Progress, p)
 	}
 }
 

@@ -277,10 +277,10 @@ func (w *World) reset() {
 	w.mildness = mildness{isOver: w.spec.Faulty != 0}
 	w.health = health{faultAt: -never}
 	for _, c := range w.spec.Silences {
-		w.Tally.noteOccasion(c.Name, false)
+		w.Tally.noteOccasion(c.Name, "", Declared)
 	}
-	if len(w.spec.Accepts) > 0 {
-		w.Tally.noteOccasion(checkAccepted, false)
+	for _, c := range w.spec.Accepts {
+		w.Tally.noteOccasion(checkAccepted, w.spec.Ops[c.Op].Name, Declared)
 	}
 	w.liars.reset()
 	w.flows = nil

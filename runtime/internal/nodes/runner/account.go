@@ -5,6 +5,7 @@ package runner
 import (
 	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
@@ -133,9 +134,9 @@ func (r *Runner) countChecks(v *sim.Violation) {
 		r.account.Check(name).Runs++
 	}
 	for _, o := range r.world.Tally.Occasions {
-		check := r.account.Check(o.Check)
+		check := r.account.Check(ijon.ViolationKey(o.Check, o.Op))
 		check.Occasional = true
-		if o.HasCome || v != nil && v.Oracle == o.Check {
+		if o.Progress == environment.Applied || v != nil && v.Oracle == check.Name {
 			check.Runs++
 		}
 	}

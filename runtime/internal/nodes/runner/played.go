@@ -9,11 +9,13 @@ import (
 	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -78,15 +80,24 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Tasks = tally.Tasks
 	p.Stages = stagesOf(r.latest.scenario.Stages.Suspicion)
 	p.Checks = append(p.Checks, tally.Checks...)
+	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
 	for _, o := range tally.Occasions {
 		p.Checks = append(p.Checks, o.Check)
+		if o.Progress == environment.Declared && expects(r.latest.scenario, o) {
+			p.Excused = ordered.Add(p.Excused, o.Check)
+		}
 	}
-	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
 	r.reportLimits(p)
 	r.world.Report(p)
 	r.reportLedger(p)
 	r.reportSteps(p)
 	p.Sends = r.world.Ledger.SendsAfter(p.Acted)
+}
+
+// expects reports whether a scenario records a failure of the check of an occasion, and of its operation.
+func expects(s *scenario.Scenario, o environment.Occasion) bool {
+	key, _, _ := strings.Cut(s.Expect, ": ")
+	return s.Expects(o.Check) && (o.Op == "" || key == ijon.ViolationKey(o.Check, o.Op))
 }
 
 // stagesOf returns the line "stages" of the latest run. It is zero unless a suspicion is complete or sought.

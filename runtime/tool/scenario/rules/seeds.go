@@ -3,6 +3,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -70,7 +71,8 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 		case o.Played.Missed != nil && !mayMiss(s):
 			v.blame(s, o.Played.Missed, seed)
 		case slices.ContainsFunc(o.Played.Excused, s.Expects):
-			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
+			why := cmp.Or(cmp.Or(o.Played.Workloads, new(wire.Workloads)).Why, "the check was excused, or had nothing to judge (ijongo replay shows a run)")
+			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, why)
 			v.Pos = s.PosOf("expect", s.Expect)
 		default:
 			v.pass(s, o)
