@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo
 
-go 1.26.0
+go 1.27.0
 
 // The version of the runtime is written by go run ./internal/dev/pin.
 require (
@@ -17,7 +17,7 @@ require (
 	github.com/chromedp/chromedp v0.23.1
 	github.com/creack/pty v1.1.24
 	github.com/dave/dst v0.28.0
-	github.com/go-json-experiment/json v1.27.2
+	github.com/docker/go-units v0.5.0
 	github.com/ijongo/ijongo/runtime v0.0.0-20270105181307-34ce82d60835
 	github.com/johannesboyne/gofakes3 v1.2.0
 	github.com/rogpeppe/go-internal v1.16.0
@@ -49,7 +49,7 @@ require (
 	github.com/charmbracelet/x/windows v0.2.2 // indirect
 	github.com/clipperhouse/displaywidth v0.11.0 // indirect
 	github.com/clipperhouse/uax29/v2 v2.7.0 // indirect
-	github.com/docker/go-units v0.5.0
+	github.com/go-json-experiment/json v1.27.2 // indirect
 	github.com/google/go-cmp v0.7.0 // indirect
 	github.com/lucasb-eyer/go-colorful v1.4.1 // indirect
 	github.com/mattn/go-runewidth v0.0.30 // indirect

@@ -156,7 +156,7 @@ stage_browser() { go test -tags browser -vet=off -run Browser ./cmd/internal/rep
 stage_long() { go test -tags long -vet=off -timeout 0 -v -run TestLong ./bench; }
 
 # This runs the line that ijongo prints on macOS. It needs a Docker engine, and debootstrap unless IMAGE names a
-# golang image: IMAGE=golang:1.26 ./test.sh docker. With WHOLE=true it follows the tutorial to its end.
+# golang image: IMAGE=golang:1.27 ./test.sh docker. With WHOLE=true it follows the tutorial to its end.
 stage_docker() {
 	own=ijongo-test-$$-$RANDOM
 	trap remove_docker EXIT

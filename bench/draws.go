@@ -93,7 +93,7 @@ func writeModule(dir, source string) error {
 	if err != nil {
 		return err
 	}
-	const gomod = "module example.com/verdicts\n\ngo 1.26\n\nrequire %[1]s v0.0.0\n\nreplace %[1]s => %[2]q\n"
+	const gomod = "module example.com/verdicts\n\ngo 1.27\n\nrequire %[1]s v0.0.0\n\nreplace %[1]s => %[2]q\n"
 	return errors.Join(os.CopyFS(dir, os.DirFS(source)),
 		os.WriteFile(filepath.Join(dir, "go.mod"), fmt.Appendf(nil, gomod, "github.com/ijongo/ijongo/runtime", runtimeDir), 0o644))
 }

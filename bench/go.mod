@@ -1,7 +1,7 @@
 // The path lies below cmd so that the benchmarks may import the packages of cmd/internal.
 module github.com/ijongo/ijongo/cmd/bench
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/ijongo/ijongo v0.0.0
@@ -12,7 +12,6 @@ require (
 require (
 	github.com/bluekeyes/go-gitdiff v0.9.0 // indirect
 	github.com/dave/dst v0.28.0 // indirect
-	github.com/go-json-experiment/json v1.27.2 // indirect
 	github.com/rogpeppe/go-internal v1.16.0 // indirect
 	golang.org/x/mod v0.44.0 // indirect
 	golang.org/x/sys v0.51.0 // indirect

@@ -258,7 +258,7 @@ func (prog *program) planDeterminism() {
 }
 
 func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
-	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // the added file imports package seeded, which needs this version
+	p.placesNeed = &constraint.TagExpr{Tag: "go1.27"} // the added file imports package seeded, which needs this version
 	isPeripheral := prog.determinism.distant[p.PkgPath] || prog.determinism.isUtility(p.PkgPath)
 	d.CountsIterations = prog.determinism.ofNodes && !isPeripheral
 	for _, f := range p.files {

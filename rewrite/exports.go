@@ -121,7 +121,7 @@ func readExport(name string, fset *token.FileSet, imported map[string]*types.Pac
 	if start, _ := data.Peek(len(archive)); string(start) != archive { // reading reports an error
 		return gcexportdata.Read(data, fset, imported, path)
 	}
-	//lint:ignore SA1019 Go 1.26 and 1.27 give out archives, and package packages reads them so too.
+	//lint:ignore SA1019 Go 1.27 gives out archives, and package packages reads them so too.
 	r, err := gcexportdata.NewReader(data)
 	if err != nil {
 		return nil, err

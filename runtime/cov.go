@@ -1,4 +1,4 @@
-//go:build go1.26 && !ijongo_counts
+//go:build go1.27 && !ijongo_counts
 
 package ijon
 

@@ -1,4 +1,4 @@
-//go:build go1.26 && (linux || darwin) && (amd64 || arm64 || riscv64 || ppc64le || loong64)
+//go:build go1.27 && (linux || darwin) && (amd64 || arm64 || riscv64 || ppc64le || loong64)
 
 package ijon
 

@@ -1,4 +1,4 @@
-//go:build go1.26 && !race
+//go:build go1.27 && !race
 
 package ijon
 

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package ijon records the states that a program reaches, so that ijongo can search for new states.
 // It is named after IJON (Aschermann et al., S&P 2020), which guides a fuzzer with annotations.
@@ -111,6 +111,6 @@
 // can be instrumented.
 //
 // The go line of runtime/go.mod is low, because a higher one would raise that of the user's module and change the
-// meaning of its loops. So each file asks for Go 1.26 with a build constraint, which also gives it that language.
+// meaning of its loops. So each file asks for Go 1.27 with a build constraint, which also gives it that language.
 // Generated code is compiled under the user's go line, so what it calls must not be generic.
 package ijon

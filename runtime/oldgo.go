@@ -1,6 +1,6 @@
-//go:build !go1.26
+//go:build !go1.27
 
 package ijon
 
 // An older Go leaves out all other files, so this line is the one error that it reports.
-const _ int = "ijongo needs Go 1.26 or later"
+const _ int = "ijongo needs Go 1.27 or later"

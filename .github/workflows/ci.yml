@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
           cache: false # cached results would stand in for tests
       # Ubuntu restricts user namespaces, which the tests of the simulated network and of confinement need.

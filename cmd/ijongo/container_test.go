@@ -30,10 +30,10 @@ func TestContainerCommand(t *testing.T) {
 	t.Setenv("GOTOOLCHAIN", "local")
 	defer func(goos string) { hostOS = goos }(hostOS)
 	for _, c := range []struct{ goos, args, want string }{
-		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.26 sh -c '"},
+		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.27 sh -c '"},
 		{"darwin", "overlay", `"$@"' ijongo overlay` + "\n"},
 		{"darwin", "init ./server", `"$@"' ijongo init ./server` + "\n"},
-		{"windows", "fuzz .", " -v " + root + ":/src -w /src/a golang:1.26 "},
+		{"windows", "fuzz .", " -v " + root + ":/src -w /src/a golang:1.27 "},
 	} {
 		hostOS = c.goos
 		t.Setenv("GOOS", c.goos)
@@ -160,7 +160,7 @@ func TestContainerCredentials(t *testing.T) {
 
 func TestContainerGo(t *testing.T) {
 	for lines, want := range map[string]string{
-		"go 1.21": "1.26", "go 1.26.5": "1.26.5", "go 1.27.0": "1.27", "go 1.21\ntoolchain go1.27.1": "1.27.1",
+		"go 1.21": "1.27", "go 1.26.5": "1.27", "go 1.27.5": "1.27.5", "go 1.27.0": "1.27", "go 1.21\ntoolchain go1.27.1": "1.27.1",
 	} {
 		root := t.TempDir()
 		if err := os.CopyFS(root, fstest.MapFS{
@@ -171,7 +171,7 @@ func TestContainerGo(t *testing.T) {
 		}
 		m := &mounter{Invocation: &container.Invocation{Args: []string{"fuzz"}}}
 		m.addModule(t.Context(), filepath.Join(root, "harness"), writable)
-		if got := containerGo(m.modules, "go1.26.2"); got != "1.26.2" {
+		if got := containerGo(m.modules, "go1.27.2"); got != "1.27.2" {
 			t.Errorf("%q: got %s in place of GOTOOLCHAIN", lines, got)
 		}
 		if got := containerGo(m.modules, "auto"); got != want {

@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/etcd-raft
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/ijongo/ijongo/runtime v0.0.0

@@ -1,7 +1,7 @@
 # The image of kubernetes.yaml. Build it in the root of your module:
 #
 #	docker build --build-arg PACKAGE=./raft --build-arg FUZZ=FuzzCluster -t registry.example.com/raft-fuzz .
-FROM golang:1.26-bookworm AS build
+FROM golang:1.27-bookworm AS build
 RUN go install github.com/ijongo/ijongo/cmd/ijongo@latest
 ARG PACKAGE=./... FUZZ=
 WORKDIR /src

@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo test -ci -changed "$BASE" ./...
@@ -43,7 +43,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo fuzz -changed "$BASE" -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"

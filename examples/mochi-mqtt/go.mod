@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/mochi-mqtt
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/eclipse/paho.mqtt.golang v1.2.0

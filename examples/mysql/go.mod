@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/mysql
 
-go 1.26.2
+go 1.27.0
 
 require (
 	github.com/dolthub/go-mysql-server v0.20.1-0.20260812191550-bda99d66b4bf

@@ -22,7 +22,7 @@ import (
 // FuzzEverything calls all of the client's and the operator's API under many configurations, and
 // checks what JetStream promises whatever the calls are.
 //
-// This command tests v2.15.4, which needs Go 1.27 and an ijongo that was built with it:
+// This command tests v2.15.4:
 //
 //	ijongo fuzz -run FuzzEverything -timeout 3m -keep-going -known 'is still there' \
 //		-with github.com/nats-io/nats-server/v2@v2.15.4 ./examples/nats

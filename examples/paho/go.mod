@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/paho
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/eclipse/paho.golang v0.24.0

@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/serf
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/hashicorp/memberlist v0.7.0

@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/versitygw
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/aws/aws-sdk-go-v2/credentials v1.20.1

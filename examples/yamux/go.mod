@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/yamux
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/hashicorp/yamux v0.1.2

@@ -2,12 +2,11 @@ package cover
 
 import (
 	"bytes"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
-	jsonv1 "github.com/go-json-experiment/json/v1"
 
 	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -49,8 +48,8 @@ func Parse(name string, text []byte) (*Profile, error) {
 	return f.Profile, nil
 }
 
-// options are how files are written and read: as encoding/json would, but twice
-// as fast, with the places of errors, and nothing unknown is accepted.
+// options are how files are written and read: as encoding/json would, but
+// with the places of errors, and nothing unknown is accepted.
 var options = json.JoinOptions(jsonv1.OmitEmptyWithLegacySemantics(true), jsonv1.FormatDurationAsNano(true), json.RejectUnknownMembers(true))
 
 // encode returns v as JSON, with a line for each object that is in an array.

@@ -36,9 +36,8 @@
 //   - what goroutines do that wait for each other, without blocking, for more than three seconds
 //
 // With another release of Go, a seed chooses among goroutines in the same way, but its run has another hash. One
-// reason is that the standard library reads the clock and allocates at other times, even before main. For example, a
-// program that imports crypto/rand begins 50 ns later with Go 1.26 than with Go 1.27. Another is that the keys of hash
-// functions are drawn in another order, which changes the order of maps.
+// reason is that the standard library reads the clock and allocates at other times, even before main. Another is that
+// the keys of hash functions are drawn in another order, which changes the order of maps.
 //
 // # C
 //

@@ -147,7 +147,7 @@ func (tc *toolchain) files() (map[string]string, error) {
 		files[e.file] = edited
 	}
 	if moved != nil {
-		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (%s)\n%w", tc.GOVERSION, tc.useInstead(newest), errors.Join(moved...))
+		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.27 (%s)\n%w", tc.GOVERSION, tc.useInstead(newest), errors.Join(moved...))
 	}
 	err := fs.WalkDir(added, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") {

@@ -102,7 +102,7 @@ func TestOtherVersion(t *testing.T) {
 		}
 	}
 	_, err := tc.files()
-	const want = "go1.9 cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (use GOTOOLCHAIN="
+	const want = "go1.9 cannot be simulated, as its sources are not those of Go 1.27 (use GOTOOLCHAIN="
 	if err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("%v, want %s", err, want)
 	}

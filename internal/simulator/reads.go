@@ -17,7 +17,7 @@ import (
 
 // The anchors of the edits still match when Go gains a read of the real clock or of randomness
 // beside them, and runs then differ without a word. So the reads in the patched files are counted.
-// The counts hold for Go 1.26.0 to 1.26.12 and 1.27.0 to 1.27.5.
+// The counts hold for Go 1.27.0 to 1.27.5.
 
 // sources matches the functions that read the real clock or randomness.
 var sources = regexp.MustCompile(`^(runtime_|legacy_)?(nanotime1?|walltime|time_now|cputicks|gettimeofday|` +

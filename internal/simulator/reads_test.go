@@ -110,10 +110,10 @@ func TestNewRead(t *testing.T) {
 func TestReleases(t *testing.T) {
 	const tested, unknown, old = "tested", "unknown", "old"
 	for name, want := range map[string]string{
-		"go1.26.0": tested, "go1.26rc1": tested, "go1.27.12": tested, "go1.27.1-X:nodwarf5": tested, "go1.26.8 (Red Hat 1.26.8-1)": tested,
+		"go1.27.0": tested, "go1.27rc1": tested, "go1.27.12": tested, "go1.27.1-X:nodwarf5": tested, "go1.27.5 (Red Hat 1.27.5-1)": tested,
 		"go1.28rc1": unknown, "go1.28.0": unknown, "go1.100.0": unknown, "go2.0.0": unknown, "devel +1a2b3c": unknown,
 		"go1.28-devel_1a2b3c Mon Jan 4": unknown, "devel go1.28-1a2b3c Mon Jan 4": unknown,
-		"go1.25.9": old, "go1.9": old,
+		"go1.26.8": old, "go1.9": old,
 	} {
 		tc := &toolchain{GOVERSION: name}
 		if err := tc.checkRelease(); (err != nil) != (want == old) {

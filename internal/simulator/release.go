@@ -16,7 +16,7 @@ const NewestGo = "go1.27"
 // newest is a variable so that tests can treat a known release as unknown.
 var newest = NewestGo
 
-const oldest = "go1.26"
+const oldest = "go1.27"
 
 // envUntested, if it is not empty, admits sources with unknown reads, and a newer Go without checking it.
 const envUntested = "IJONGO_UNTESTED_GO"

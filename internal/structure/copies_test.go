@@ -18,7 +18,7 @@ func TestCopies(t *testing.T) {
 		checkCopy(t, "runtime/internal/common/"+file, "internal/base/"+file)
 	}
 	checkCopy(t, "internal/simulator/kernel/rules.go", "runtime/internal/nodes/sockets/rules.go",
-		"//go:build linux", "//go:build go1.26", "package kernel", "package sockets")
+		"//go:build linux", "//go:build go1.27", "package kernel", "package sockets")
 }
 
 // checkCopy compares a copy with its original, in which it replaces pairs of texts.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package calls turns any Go client into a workload. Every exported method becomes an operation
 // ([cluster.Cluster.Move]) that the search calls with generated arguments. That finds panics,
@@ -158,5 +158,5 @@
 // try. No such guess lets a failure pass. A recursive field stays zero, and so does a field that is more
 // than five structs deep.
 //
-// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
+// The package needs a toolchain of Go 1.27 or later, whatever your go.mod says, and no other module.
 package calls

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package cluster tests unmodified servers under faults such as crashes, partitions and disk
 // errors. Each server runs on a simulated machine, with its own network, disk and clock. The
@@ -187,7 +187,7 @@
 // error, including through println, a duplicated descriptor or /dev/stderr. They do not see log
 // files or the output of child processes.
 //
-// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
+// The package needs a toolchain of Go 1.27 or later, whatever your go.mod says, and no other module.
 //
 // [Handling errors during writeback]: https://github.com/torvalds/linux/blob/master/Documentation/filesystems/vfs.rst
 // [Can Applications Recover from fsync Failures?]: https://www.usenix.org/conference/atc20/presentation/rebello

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package history checks the responses of a key-value store with revisions, such as
 // etcd.

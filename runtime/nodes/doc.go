@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package nodes tests a protocol library, such as one for consensus, replication or gossip. You write one node: how
 // it starts, and what it does with a message, a timer or a request. The package runs several of them, and owns their
@@ -111,5 +111,5 @@
 // the messages multiply in four deliveries in a row, if they grow to 60,000 on a link, or if a link stays half full
 // for 32 deliveries. The first of these also applies at the limit of memory.
 //
-// The package needs a toolchain of Go 1.26 or later, and no other module.
+// The package needs a toolchain of Go 1.27 or later, and no other module.
 package nodes

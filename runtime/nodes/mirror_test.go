@@ -1,4 +1,4 @@
-//go:build go1.26 && unix
+//go:build go1.27 && unix
 
 package nodes
 

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package sim helps to write a harness for a library that its caller drives, such as a consensus
 // state machine. Try [github.com/ijongo/ijongo/runtime/nodes] first, which is built on this package, and has the

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package workload provides ready-made clients and checks for a cluster, modelled on Jepsen's
 // workloads. You supply functions that perform the operations of your system. The workload calls
@@ -128,5 +128,5 @@
 //
 // A workload relies on its clients running one at a time, which package cluster ensures.
 //
-// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
+// The package needs a toolchain of Go 1.27 or later, whatever your go.mod says, and no other module.
 package workload

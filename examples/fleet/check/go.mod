@@ -1,6 +1,6 @@
 module github.com/ijongo/ijongo/examples/fleet/check
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/rhysd/actionlint v1.7.12

@@ -107,7 +107,7 @@ func (r Runtime) layout() (map[string][]byte, error) {
 		APIDir + "/api.go":        []byte(guardText),
 		APIDir + "/ijongo/go.mod": []byte("// This file hides the declarations, now that the real packages are unpacked.\nmodule hidden\n"),
 	}
-	m := declarations.Module{Path: runtimeModule, Files: r.Files, Header: generated + "//go:build go1.26\n", Guard: API}
+	m := declarations.Module{Path: runtimeModule, Files: r.Files, Header: generated + "//go:build go1.27\n", Guard: API}
 	declared, err := declarations.Of(m, imported...)
 	if err != nil {
 		return nil, err

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package clusters has no code. The packages below it are the engine of clusters, which runs a harness of package
 // cluster: whole servers, each on a machine of the simulator.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package common has no code. The packages below it serve both nodes and clusters, or the parts of this module that
 // both import, such as the annotations, package scenario and the worker.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package afl makes an instrumented test binary an AFL++ target. It implements the
 // fork server protocol of versions 4.04c to 5.02c in pure Go.

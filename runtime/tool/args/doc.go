@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package args maps the flat byte slices that an engine mutates to the
 // parameters of a fuzz function and back.

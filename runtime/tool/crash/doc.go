@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package crash reads the report with which a Go process ends, and tells whether the code under
 // test, ijongo or the host is to blame.

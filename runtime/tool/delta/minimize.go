@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package delta shrinks a failing input of bytes by delta debugging (Zeller, Hildebrandt, "Simplifying and isolating
 // failure-inducing input", TSE 2002).

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package funnel counts how far the runs of a search get towards its goals, and how they end.
 //

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package hook connects an ordinary fuzz function to the worker and to the search of bytes.
 package hook

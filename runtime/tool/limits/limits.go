@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package limits reads how much memory and how many tasks the host allows this process and its
 // descendants: the limits of its control groups, of version 1 and 2, and RLIMIT_NPROC. It is for

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package mutate generates fresh inputs, continuations and mutants. It knows the
 // layout that a harness declares, but nothing of feedback, and does not decide what to

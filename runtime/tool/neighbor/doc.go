@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package neighbor looks for the failure of a scenario after an edit of the code may have moved it. A neighbor is the
 // scenario with a small change, such as a longer wait. Harnesses do not need these packages.

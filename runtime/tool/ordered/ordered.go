@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package ordered has the operations on lists that package slices lacks. None depends on the random order of a map, so
 // equal input gives equal reports.

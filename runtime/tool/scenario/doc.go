@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package scenario parses and prints scenarios. A harness need not import it. It is for tools that
 // read or generate scenario files.
@@ -85,5 +85,5 @@
 // a message of Cluster.Carry. Each link counts its packets from when the step acts. The count of sockets begins
 // again if the sender restarts.
 //
-// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
+// The package needs a toolchain of Go 1.27 or later, whatever your go.mod says, and no other module.
 package scenario

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package seeded has what an instrumented copy calls in place of random numbers, the order of maps and the
 // clock. During a run of a harness the results follow from the input and the current node. At all other times

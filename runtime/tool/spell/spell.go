@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package spell finds the name that a misspelled word was meant to be, for the errors of
 // annotations and scenarios.

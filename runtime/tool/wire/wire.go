@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package wire is the protocol between a campaign and its target processes.
 //

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package worker runs inside an instrumented test binary, and makes the runs that the ijongo command asks for. It
 // serves all three engines, and imports none of them.

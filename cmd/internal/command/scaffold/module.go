@@ -166,7 +166,7 @@ func (m *Module) source(ctx context.Context) (_ string, err error) {
 }
 
 // LeastGo is the first version that the simulator supports.
-const LeastGo = "1.26.0"
+const LeastGo = "1.27.0"
 
 // leaveWorkspace gives the module a go.work, if one above it would keep go commands from working.
 func (m *Module) leaveWorkspace(ctx context.Context) error {

@@ -106,8 +106,8 @@ func TestWorkflowFollowsGo(t *testing.T) {
 	step := regexp.MustCompile(`(?s)awk .*?go-version"\n`).FindString(string(text))
 	t.Setenv("RUNNER_TEMP", top)
 	for lines, want := range map[string]string{
-		"go 1.9": "1.26", "go 1.26.3": "1.26", "go 1.27 // why": "1.27", "go 1.28rc1": "1.28", "go 1.21\r\ntoolchain go1.27.1": "1.27.1",
-		"toolchain go1.26.0": "1.26.0", "toolchain go1.25.3": "1.26", "go 1.26.5\ntoolchain go1.26.2": "1.26", "toolchain go1.28rc1": "1.28",
+		"go 1.9": "1.27", "go 1.27.3": "1.27", "go 1.28 // why": "1.28", "go 1.28rc1": "1.28", "go 1.21\r\ntoolchain go1.27.1": "1.27.1",
+		"toolchain go1.27.0": "1.27.0", "toolchain go1.26.3": "1.27", "go 1.27.5\ntoolchain go1.27.2": "1.27", "toolchain go1.28rc1": "1.28",
 	} {
 		if err := os.WriteFile("my kv/go.mod", []byte("module kv\n"+lines+"\n"), 0o600); err != nil {
 			t.Fatal(err)

@@ -1,6 +1,6 @@
 module example.com/sockets
 
-go 1.26.0
+go 1.27.0
 
 require (
 	golang.org/x/net v0.62.0

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package search is the search of bytes: a [worker.Driver] that makes inputs, and keeps those that bring new
 // feedback. It knows only what package ijon records about each run.

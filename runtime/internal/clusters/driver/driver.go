@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package driver connects the search of a cluster to the worker. It runs the entries of the corpus that the executor's
 // searcher does not adopt. The searcher draws all other inputs while they run.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package executor makes the runs of a cluster: a request goes in, and an outcome comes out
 // (package run). It works outside the simulator, in a worker of the search.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package feature is the coverage model of a cluster's search, and its corpus. It has one [Table] of all
 // that runs have reached, and keeps the cheapest scenario for each such [Feature].

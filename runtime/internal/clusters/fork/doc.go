@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package fork turns a paused cluster into a snapshot, from which any number of branches
 // continue. A branch equals a run from the start: it makes the same decisions, at the same

@@ -1,4 +1,4 @@
-//go:build go1.26 && !linux
+//go:build go1.27 && !linux
 
 package fork
 

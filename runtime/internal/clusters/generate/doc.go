@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package generate draws the steps of a run while the run is in progress. A [Generator] plays a [Plan]:
 // a prefix exactly as it was, and then steps that it draws by a [Profile]. All of it becomes a scenario,

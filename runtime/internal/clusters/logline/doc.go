@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package logline finds the message that says why a program has ended, and reduces a line of a
 // log to the key by which failures are grouped.

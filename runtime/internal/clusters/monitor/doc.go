@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package monitor is the memory through which a search watches the states of a run in progress. The
 // search says which states it knows ([Known]) and which it wants ([Wants]). The machines note their

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package near lists the scenarios that differ from one scenario by a single edit, or by two.
 //

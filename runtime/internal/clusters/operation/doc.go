@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package operation describes the operations that a harness hands to the search, and their arguments.
 package operation

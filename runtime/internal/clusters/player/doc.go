@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package player is the part of a cluster that runs in the simulator. Machine 0 ([Harness]) plays
 // the script, starts the other machines, runs the clients and makes the checks. Every process

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package schedule converts an input of bytes into a scenario ([Convert]). AFL++ writes such inputs, by the [Layout],
 // and some stored inputs have this form. The rest of the engine knows scenarios only: its own search draws them

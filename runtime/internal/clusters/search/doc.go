@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package search is the loop that searches a simulated cluster. It has two jobs. The sweep tries every simple thing
 // once, and checks it; most real bugs need no more. For the bugs that need a chain of rare states, the search also

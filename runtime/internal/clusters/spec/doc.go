@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package spec is the plain description of a cluster, which package cluster yields to the harness
 // and the executor.

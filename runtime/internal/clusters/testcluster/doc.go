@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package testcluster is a model of a cluster, for the tests of the search. It has no processes, so a run
 // takes a fraction of a millisecond. Only tests import it.

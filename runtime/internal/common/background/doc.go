@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package background tells the goroutine of a harness from the goroutines in the background, such as a scheduler
 // that a package starts during its initialization.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package constants has the names and the limits that the build has found in the code of the servers,
 // and selects those that suit an argument of an operation. They become its rare values (operation.Arg.Rare).

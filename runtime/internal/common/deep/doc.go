@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package deep copies, hashes and inspects values of any type, with all that they refer to.
 // It stands in for the encoding that a real message or disk record goes through.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package draw holds what a run of bytes or nodes takes from its input in place of chance: streams of
 // numbers, a clock, and an order of pointers. Package seeded gives them to the code under test.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package fault is the table of actions: all that a step of a scenario can do. An action is one row
 // of [Actions], and these read it:

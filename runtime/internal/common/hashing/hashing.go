@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package hashing computes hashes that are the same in every process and every release. Stored coverage and
 // the meaning of saved inputs depend on them.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package narrate completes the timeline of a harness of bytes, so that each event says what it did
 // even if the harness logs nothing.

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package posix has the system calls of the engine that Windows lacks. There they fail or report
 // nothing: the command is built for Windows only to name the container that does its work. It also

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package run is the contract between the worker and what makes its runs: a request goes in, and an outcome comes out.
 // An executor makes the runs of a cluster in other processes, and [Nodes] run in that of the worker.

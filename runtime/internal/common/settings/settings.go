@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package settings reads the values that the flag -set gives to the settings of a harness.
 package settings

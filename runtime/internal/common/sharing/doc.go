@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package sharing deals with the fact that all nodes of a harness live in one process, which no crash ends.
 //

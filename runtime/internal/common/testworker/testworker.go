@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package testworker runs a worker in the process of a test, for the tests of drivers.
 package testworker

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package course describes a run of a harness of nodes: a [Course] with a list of [Step] values.
 //

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package environment plays the runs of a harness of nodes. Its [World] has all that lies outside a node: the
 // network, the clocks, the disks and the checks. Package nodes gives it types, and package course says what a run

@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package goroutines runs the goroutines and timers of a library's nodes, so that a seed decides all that they do.
 //

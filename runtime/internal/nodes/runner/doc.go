@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package runner connects a harness of nodes to the worker and to go test.
 //

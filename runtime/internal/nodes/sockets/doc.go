@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package sockets turns the messages of nodes into streams and datagrams, with the interfaces of package net.
 //

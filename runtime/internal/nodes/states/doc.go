@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package states numbers and names the protocol states that the nodes of a library visit.
 //

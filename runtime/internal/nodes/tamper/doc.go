@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package tamper changes one field of a message, as a faulty node could. It works by reflection, on any type.
 //

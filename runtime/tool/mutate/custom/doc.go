@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package custom is an AFL++ custom mutator: it generates inputs with package mutate,
 // for the layout of one harness, while afl-fuzz keeps the queue and decides what to

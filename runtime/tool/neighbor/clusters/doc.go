@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package clusters judges the scenario of a cluster, and makes its neighbors; see the package above this one. Only the
 // ijongo command uses it, because it needs the outline of the source.

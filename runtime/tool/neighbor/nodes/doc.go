@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package nodes judges a scenario of nodes, and makes its neighbors; see the package above this one. The ijongo command
 // and plain go test share it, so that they agree.

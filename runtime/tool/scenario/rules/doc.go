@@ -1,4 +1,4 @@
-//go:build go1.26
+//go:build go1.27
 
 // Package rules turns the runs of a scenario into a [Verdict]: it fails, it is fixed, or it no longer applies. The
 // ijongo command and plain go test both judge by these rules, so that they agree. Harnesses do not need the package.

@@ -1,4 +1,4 @@
-//go:build go1.26 && ijongo_mutator
+//go:build go1.27 && ijongo_mutator
 
 // Command library is AFL_CUSTOM_MUTATOR_LIBRARY for the harness of which
 // layout.json is the layout. It is built with -buildmode=c-shared and the tag
