@@ -64,7 +64,7 @@ func TestTablesOfCoverageLanguage(t *testing.T) {
 		t.Fatal("no tables")
 	}
 	rows := 0
-	for _, line := range strings.Split(tables, "\n") {
+	for line := range strings.SplitSeq(tables, "\n") {
 		cells := strings.Split(strings.ReplaceAll(line, `\|`, ""), "|")
 		if len(cells) != 5 || strings.HasPrefix(cells[1], "---") || strings.Contains(cells[3], " test ") {
 			continue

@@ -74,7 +74,7 @@ func FuzzParseFile(f *testing.F) {
 // have the shape that their types promise, or that it is reported inside its
 // text.
 func FuzzDirective(f *testing.F) {
-	for _, line := range strings.Split(positionedCoverage, "\n") {
+	for line := range strings.SplitSeq(positionedCoverage, "\n") {
 		if text, ok := strings.CutPrefix(line, "//ijon:"); ok {
 			f.Add(text)
 		}
@@ -183,7 +183,7 @@ func FuzzParseSidecar(f *testing.F) {
 			pkg.Groups()
 		}
 		want := 0
-		for _, line := range strings.Split(string(src), "\n") {
+		for line := range strings.SplitSeq(string(src), "\n") {
 			line = strings.TrimLeft(line, " \t\r")
 			for _, word := range []string{"at", "after", "watch", "replace", "add", "quiet"} {
 				if strings.HasPrefix(line, word) {

@@ -8,7 +8,6 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -34,7 +33,7 @@ func analyze(pass *analysis.Pass) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		f := &file{pkg: p, name: tok.Name(), Buffer: edit.Buffer{Src: src}, ast: tree, tok: tok}
+		f := &file{pkg: p, name: tok.Name(), Src: src, ast: tree, tok: tok}
 		p.files = append(p.files, f)
 	}
 	prog.foreseeStages()

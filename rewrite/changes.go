@@ -114,7 +114,7 @@ func (prog *program) planChange(f *file, c change.Change, name string) {
 	if c.Condition {
 		at.Pos = c.Node.Pos()
 	}
-	d := &annot.Directive{Pos: prog.Fset.PositionFor(c.Node.Pos(), false), Verb: annot.Set, Clauses: ijon.Clauses{Goal: ijon.ChangeGoal}}
+	d := &annot.Directive{Pos: prog.Fset.PositionFor(c.Node.Pos(), false), Verb: annot.Set, Goal: ijon.ChangeGoal}
 	if prog.cfg.Nodes {
 		prog.planChangedPlaces(f, c)
 		d.Observe = true // no scenario may wait for the difference, which only this build knows

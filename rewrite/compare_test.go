@@ -52,7 +52,7 @@ func complaints(dir, pattern string) map[string]bool {
 	if err == nil {
 		return set
 	}
-	for _, line := range strings.Split(strings.TrimSpace(out), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
 		if m := complaint.FindStringSubmatch(line); m != nil {
 			set[m[1]] = true
 		} else if !strings.HasPrefix(line, "#") {
@@ -135,7 +135,7 @@ func archives(t *testing.T, dir, pattern string) map[string]string {
 	t.Helper()
 	files := map[string]string{}
 	out := run(t, dir, "go", "list", "-export", "-gcflags=-N -l", "-f", "{{.ImportPath}}\t{{.Export}}", pattern)
-	for _, line := range strings.Split(strings.TrimSpace(out), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
 		pkg, file, _ := strings.Cut(line, "\t")
 		if file != "" {
 			files[pkg] = file

@@ -33,12 +33,12 @@ func blocks(t *testing.T, page string) (text map[string]string) {
 func TestPageOfAnnotations(t *testing.T) {
 	text := instrumentPage(t, "../docs/reference/annotations.md")
 	all := text["go"] + text["ijon"]
-	for _, verb := range strings.Fields("max min set inc state action ctx xor dist cmp bits strdist stackmax stackmin cover always agree eventually fulfill waive sometimes maybe reachable unreachable buggify off on skip") {
+	for verb := range strings.FieldsSeq("max min set inc state action ctx xor dist cmp bits strdist stackmax stackmin cover always agree eventually fulfill waive sometimes maybe reachable unreachable buggify off on skip") {
 		if !regexp.MustCompile("(//ijon:| : )" + verb + `\b`).MatchString(all) {
 			t.Errorf("no example of %s", verb)
 		}
 	}
-	for _, clause := range strings.Fields("if by at until cap observe rare atleast weight goal pure doc within survives") {
+	for clause := range strings.FieldsSeq("if by at until cap observe rare atleast weight goal pure doc within survives") {
 		if !regexp.MustCompile("; ?" + clause + `\b`).MatchString(all) {
 			t.Errorf("no example of the clause %s", clause)
 		}

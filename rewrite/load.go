@@ -20,7 +20,6 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
-	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
@@ -229,7 +228,7 @@ func (prog *program) openFiles(p *pkg) error {
 		if p.ForTest != "" && !isTestFile(name) {
 			continue
 		}
-		f := &file{pkg: p, name: name, ast: compiled[name], Buffer: edit.Buffer{Src: prog.src[name]}}
+		f := &file{pkg: p, name: name, ast: compiled[name], Src: prog.src[name]}
 		if f.ast == nil { // cgo compiles a translation of it
 			src, err := os.ReadFile(name)
 			if err != nil {
@@ -310,7 +309,7 @@ func (prog *program) openForeign(p *pkg) error {
 		if err != nil {
 			return err
 		}
-		f := &file{pkg: p, name: name, Buffer: edit.Buffer{Src: src}}
+		f := &file{pkg: p, name: name, Src: src}
 		if tree, err := prog.parse(prog.Fset, name, src); err != nil {
 			f.skipped = notInBuild + ", and does not parse"
 		} else {
@@ -358,7 +357,7 @@ func isListError(e packages.Error) bool { return e.Kind == packages.ListError }
 // the lines that the go command prints, with files relative to its directory.
 func loadError(p *packages.Package, e packages.Error) (errs annot.Errors) {
 	if head, said, _ := strings.Cut(e.Msg, "\n"); e.Pos == "" && strings.HasPrefix(head, "# ") {
-		for _, line := range strings.Split(said, "\n") {
+		for line := range strings.SplitSeq(said, "\n") {
 			if m := compilerError.FindStringSubmatch(line); m != nil {
 				pos := parsePosition(m[1])
 				pos.Filename = filepath.Join(p.Dir, filepath.Base(pos.Filename))

@@ -100,9 +100,9 @@ func (prog *program) planReplace(p *pkg, r *annot.Replace) *annot.Error {
 	if f.cgo != nil {
 		return annot.ErrorAt(r.Pos, "", "replace does not reach into a file with cgo")
 	}
-	where, name := "", r.Callee
-	if dot := strings.LastIndexByte(r.Callee, '.'); dot >= 0 {
-		where, name = r.Callee[:dot], r.Callee[dot+1:]
+	where, name, ok := strings.CutLast(r.Callee, ".")
+	if !ok {
+		where, name = "", r.Callee
 	}
 	n := 0
 	var fault *annot.Error // unless it makes a generator

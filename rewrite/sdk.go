@@ -25,7 +25,7 @@ func (prog *program) planSDK(f *file) {
 
 func (prog *program) planSDKUse(f *file, u use, name string) {
 	fn, known := antithesis.Functions[name]
-	a := adoption{Annotation: ijon.Annotation{Verb: fn.Verb, Name: name, From: ijon.FromAntithesis}, pos: prog.position(f, u.node)}
+	a := adoption{Verb: fn.Verb, Name: name, From: ijon.FromAntithesis, pos: prog.position(f, u.node)}
 	switch a.Rare, a.leftOut = fn.Optional, u.unusable(f); {
 	case !known:
 		a.leftOut = "no annotation matches it"

@@ -35,7 +35,7 @@ func copyStd(t *testing.T, pattern string) string {
 	copied := map[string]string{}
 	out := run(t, t.TempDir(), "go", "list", "-deps", "-f", "{{.ImportPath}}\t{{.Dir}}", pattern)
 	wanted := strings.Fields(run(t, t.TempDir(), "go", "list", pattern))
-	for _, line := range strings.Split(strings.TrimSpace(out), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
 		name, from, _ := strings.Cut(line, "\t")
 		if slices.Contains(wanted, name) || !importable(name) {
 			copied[name] = from

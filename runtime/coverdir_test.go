@@ -60,8 +60,8 @@ func TestMain(m *testing.M) {
 func childSpec() ijon.GroupSpec {
 	return ijon.GroupSpec{
 		Name:   "node",
-		Points: []ijon.PointSpec{{ItemSpec: ijon.ItemSpec{Name: "role"}, Bins: []ijon.Bin{{Name: "follower"}, {Name: "leader"}}}},
-		Trans:  []ijon.TransSpec{{ItemSpec: ijon.ItemSpec{Name: "role"}, All: true}},
+		Points: []ijon.PointSpec{{Name: "role", Bins: []ijon.Bin{{Name: "follower"}, {Name: "leader"}}}},
+		Trans:  []ijon.TransSpec{{Name: "role", All: true}},
 	}
 }
 
@@ -69,13 +69,13 @@ func childSpec() ijon.GroupSpec {
 func lateSpec() ijon.GroupSpec {
 	s := ijon.GroupSpec{Name: "late"}
 	for _, name := range []string{"x", "y"} {
-		p := ijon.PointSpec{ItemSpec: ijon.ItemSpec{Name: name}}
+		p := ijon.PointSpec{Name: name}
 		for i := range 40 {
 			p.Bins = append(p.Bins, ijon.Bin{Name: strconv.Itoa(i)})
 		}
 		s.Points = append(s.Points, p)
 	}
-	s.Crosses = []ijon.CrossSpec{{ItemSpec: ijon.ItemSpec{Name: "x*y"}, Axes: []ijon.AxisSpec{{Point: 0}, {Point: 1}}}}
+	s.Crosses = []ijon.CrossSpec{{Name: "x*y", Axes: []ijon.AxisSpec{{Point: 0}, {Point: 1}}}}
 	return s
 }
 

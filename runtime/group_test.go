@@ -280,12 +280,12 @@ func TestAnInstanceThatIsSampledIsKept(t *testing.T) {
 func TestItemsOfAGroup(t *testing.T) {
 	s := nodeSpec("items")
 	s.Package, s.Pos, s.Clauses = "example.com/raft", "raft.go:3:1", Clauses{AtLeast: 2, Goal: "election", Doc: "of the group"}
-	s.Points[0].ItemSpec = ItemSpec{Name: "role", Expr: "r.state", Pos: "raft.go:4:1", Clauses: Clauses{AtLeast: 5, Rare: true}}
+	s.Points[0].ItemSpec = ItemSpec{Name: "role", Expr: "r.state", Pos: "raft.go:4:1", AtLeast: 5, Rare: true}
 	DeclareGroup(s)
 	p := itemOf(t, "items", "point")
 	want := Item{
 		Kind: "point", Package: "example.com/raft", Group: "items", Name: "role", Key: "example.com/raft:items.point.role",
-		Expr: "r.state", Pos: "raft.go:4:1", First: p.First, Clauses: Clauses{AtLeast: 5, Rare: true, Goal: "election"},
+		Expr: "r.state", Pos: "raft.go:4:1", First: p.First, AtLeast: 5, Rare: true, Goal: "election",
 		Bins: append(binsOf("follower", "candidate", "leader"), Bin{Name: "outside", Kind: Info}, Bin{Name: "skipped", Kind: Info}),
 	}
 	if !reflect.DeepEqual(p, want) {

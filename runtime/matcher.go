@@ -134,7 +134,7 @@ func (Run) Seek(goal string) {
 	for id, a := range injected.Annotations {
 		isPlace := a.Verb == VerbCover || a.Verb == VerbReachable
 		if isPlace && a.Goal == goal && !a.Observe && !matcher.hearsMisses[id] {
-			matcher.add(&Suspicion{ItemSpec: ItemSpec{Name: a.Name, Clauses: a.Clauses}, Stages: []Stage{{Text: a.Name, Place: ID(id)}}})
+			matcher.add(&Suspicion{Name: a.Name, Clauses: a.Clauses, Stages: []Stage{{Text: a.Name, Place: ID(id)}}})
 		}
 	}
 }

@@ -74,7 +74,7 @@ func markPassed(stages []writtenStage, trace []Passage, stage, previous int, b b
 func (s *writtenStage) compile(bound *[variables]bool) Stage {
 	kept := func(variable int) Term { return Term{Op: TermKept, N: uint64(variable)} }
 	compare := func(op TermOp, own Term, variable int) Part {
-		return Part{Term: Term{Op: op, Args: []Term{own, kept(variable)}}}
+		return Part{Op: op, Args: []Term{own, kept(variable)}}
 	}
 	node, value := Term{Op: TermNode}, Term{Op: TermValue}
 	stage := Stage{Place: s.place}

@@ -18,7 +18,7 @@ func bins(n int) (list []Bin) {
 // points makes points of four bins each.
 func points(n int) (list []PointSpec) {
 	for i := range n {
-		list = append(list, PointSpec{ItemSpec: ItemSpec{Name: string(rune('p' + i))}, Bins: bins(4)})
+		list = append(list, PointSpec{Name: string(rune('p' + i)), Bins: bins(4)})
 	}
 	return list
 }

@@ -16,9 +16,9 @@ var (
 	visitedGroup = DeclareGroup(GroupSpec{
 		Name: "visited", By: "id",
 		Points: []PointSpec{{ItemSpec{Name: "role"}, []Bin{{Name: "follower"}, {Name: "leader"}}}},
-		Trans:  []TransSpec{{ItemSpec: ItemSpec{Name: "change"}, All: true}},
+		Trans:  []TransSpec{{Name: "change", All: true}},
 		Crosses: []CrossSpec{{
-			ItemSpec: ItemSpec{Name: "pair"}, Axes: []AxisSpec{{0, 'a'}, {0, 'b'}}, Never: [][]int{{1, 1}},
+			Name: "pair", Axes: []AxisSpec{{0, 'a'}, {0, 'b'}}, Never: [][]int{{1, 1}},
 		}},
 	})
 )

@@ -140,7 +140,7 @@ func ledger() ([]runner.Subject, runner.Records) {
 	subjects := []runner.Subject{{Name: "ledger", Set: Recent, Bugs: bugs}, {Name: "ledger, fixed", Set: Fixed, Bugs: bugs}}
 	list := campaigns("ledger", firsts{"ledger": 8})
 	list[0].Stages = map[string]runner.Visits{"fourthDeposit": {First: runner.Cost{CPU: 2, Runs: 30}, Runs: 50}}
-	list[1].Others = []runner.Other{{Key: "a second | bug", Visits: runner.Visits{First: runner.Cost{CPU: 3}, Runs: 2}}}
+	list[1].Others = []runner.Other{{Key: "a second | bug", First: runner.Cost{CPU: 3}, Runs: 2}}
 	return subjects, list
 }
 

@@ -60,7 +60,7 @@ func snapshotAtDefragment() string {
 		pattern    = `(` + snapshot + soon + defragment + `|` + defragment + soon + snapshot + `)\n(?s:.*)\| start NAME\n`
 	)
 	var patterns []string
-	for _, machine := range strings.Split("abcdef", "") {
+	for machine := range strings.SplitSeq("abcdef", "") {
 		patterns = append(patterns, strings.ReplaceAll(pattern, "NAME", machine))
 	}
 	return strings.Join(patterns, "|")

@@ -35,7 +35,7 @@ func watch(bugs []Bug, messages ...wire.Message) *watcher {
 func TestWatcherTimesConfirmedFinds(t *testing.T) {
 	bugs := []Bug{{Name: "A", Failure: "stale"}, {Name: "B", Failure: "lost", Evidence: "sealed"}}
 	w := watch(bugs, failure(1, "stale", "other"), failure(2, "lost", "lost"), failure(3, "stale", "stale"), failure(4, "stale", "stale"))
-	if w.over || len(w.Notes) != 2 || w.UntilBug("A") != (Until{Cost: Cost{CPU: 3}}) || w.UntilBug("B") != (Until{Cost{CPU: 4}, true}) {
+	if w.over || len(w.Notes) != 2 || w.UntilBug("A") != (Until{CPU: 3}) || w.UntilBug("B") != (Until{Cost{CPU: 4}, true}) {
 		t.Errorf("%+v", w.Record)
 	}
 	w.receive(failure(5, "lost", "lost sealed"))
@@ -52,7 +52,7 @@ func TestWatcherWaitsForTheRightEnd(t *testing.T) {
 	recovered := "stuck candidate" + strings.Repeat(" idle", lastLines)
 	w := watch([]Bug{{Name: "A", Failure: "stuck", Absent: "candidate"}},
 		failure(1, "stuck", "stuck candidate"), failure(2, "stuck", "stuck candidate"), failure(3, "stuck", recovered))
-	if len(w.Notes) != 1 || w.UntilBug("A") != (Until{Cost: Cost{CPU: 3}}) {
+	if len(w.Notes) != 1 || w.UntilBug("A") != (Until{CPU: 3}) {
 		t.Errorf("%+v", w.Record)
 	}
 }

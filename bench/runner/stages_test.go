@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/rewrite"
-	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 func writeStages(t *testing.T, lines string) string {
@@ -72,7 +71,7 @@ func TestStagesMustNotChangeTheBuild(t *testing.T) {
 	if err := s.checkBuild(m, []string{file}); err != nil {
 		t.Errorf("a module that another sidecar names: %v", err)
 	}
-	m.Annotations = []rewrite.Annotation{{Annotation: ijon.Annotation{Name: "a"}}}
+	m.Annotations = []rewrite.Annotation{{Name: "a"}}
 	if err := s.checkBuild(m, []string{file}); err == nil || !strings.Contains(err.Error(), "another annotation is called a") {
 		t.Errorf("a name that guides: %v", err)
 	}

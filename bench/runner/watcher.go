@@ -153,7 +153,7 @@ func (w *watcher) addOther(o *wire.Outcome) error {
 		w.Others[i].Runs++
 		return nil
 	}
-	w.Others = append(w.Others, Other{Key: o.Key, Visits: Visits{First: w.Spent, Runs: 1}})
+	w.Others = append(w.Others, Other{Key: o.Key, First: w.Spent, Runs: 1})
 	if o.Ending == wire.Hang { // its replay would take as long
 		return nil
 	}

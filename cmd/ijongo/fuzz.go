@@ -105,12 +105,10 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 	}
 	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), report.WithEngine(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
 	out := &reporter{
-		Search: report.Search{
-			Target: t, Sources: t.Sources(ctx), Aim: opened.Aim, Causes: manifest.Causes, Again: again,
-			AsFound: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
-			KeepGoing: c.KeepGoing,
-		},
-		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
+		Target: t, Sources: t.Sources(ctx), Aim: opened.Aim, Causes: manifest.Causes, Again: again,
+		AsFound: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
+		KeepGoing: c.KeepGoing,
+		stdout:    stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
 		terse:   !t.Package.Simulated && !f.json && !f.markdown,
 		printed: map[string]*folder.Failure{}, pace: progressLine{w: stderr},
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 )
 
@@ -73,6 +72,6 @@ func TestFailureOfNodesFitsScreen(t *testing.T) {
 
 // reporterTo returns a reporter that writes all of its output to b.
 func reporterTo(b *strings.Builder) *reporter {
-	t := &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: logger(b)}
-	return &reporter{Search: report.Search{Target: t}, stdout: b, stderr: b, pace: progressLine{w: b}}
+	t := &target.Target{Package: &build.Package{}, Logf: logger(b)}
+	return &reporter{Target: t, stdout: b, stderr: b, pace: progressLine{w: b}}
 }

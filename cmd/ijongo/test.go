@@ -78,7 +78,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 		return err
 	}
 	if len(a.Packages) > 0 {
-		info := folder.Info{With: f.with, Setting: folder.Setting{Changed: s.changed}}
+		info := folder.Info{With: f.with, Changed: s.changed}
 		if ctx, err = s.source.TestContext(ctx, a.Packages, info); err != nil {
 			return fmt.Errorf("ijongo test: %w", err)
 		}

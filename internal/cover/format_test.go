@@ -24,11 +24,11 @@ func cluster() *Profile {
 		Items: []*Item{
 			{Kind: "always", Package: "example.com/m", Name: "n >= 0", Key: "example.com/m.Play#1", Expr: "n >= 0", Pos: "m.go:7:2",
 				Bins: []Bin{{Name: "evaluated", Kind: ijon.Info, Hits: 12}, {Name: "true", Hits: 12, First: "a1", When: time.Second}, {Name: "false", Kind: ijon.Never}}},
-			{Kind: "sometimes", Package: "example.com/m", Name: "full", Key: "example.com/m:full", Expr: "n == 8", Pos: "m.go:8:2", Clauses: ijon.Clauses{Rare: true},
+			{Kind: "sometimes", Package: "example.com/m", Name: "full", Key: "example.com/m:full", Expr: "n == 8", Pos: "m.go:8:2", Rare: true,
 				Bins: []Bin{{Name: "evaluated", Kind: ijon.Info}, {Name: "true"}}},
-			{Kind: "point", Package: "example.com/m", Group: "node", Name: "role", Key: "example.com/m:node.point.role", Expr: "r.state", Pos: "m.go:9:2", Clauses: ijon.Clauses{AtLeast: 2, Weight: 3, Goal: "election", Doc: `what "it" is`},
+			{Kind: "point", Package: "example.com/m", Group: "node", Name: "role", Key: "example.com/m:node.point.role", Expr: "r.state", Pos: "m.go:9:2", AtLeast: 2, Weight: 3, Goal: "election", Doc: `what "it" is`,
 				Bins: []Bin{{Name: "follower", Hits: 30, First: "a1", When: 1500 * time.Millisecond}, {Name: "candidate", Hits: 1, First: "b2", When: 2 * time.Second}, {Name: "leader"}}},
-			{Kind: "point", Package: "example.com/m", Group: "node", Name: "lag", Key: "example.com/m:node.point.lag", Expr: "last - commit", Pos: "m.go:10:2", Clauses: ijon.Clauses{Observe: true},
+			{Kind: "point", Package: "example.com/m", Group: "node", Name: "lag", Key: "example.com/m:node.point.lag", Expr: "last - commit", Pos: "m.go:10:2", Observe: true,
 				Bins: []Bin{{Name: "0", Hits: 20, First: "a1"}, {Name: "2..7", Hits: 10, First: "b2"}, {Name: "8..", Only: "old.txt"}}},
 			{Kind: "cross", Package: "example.com/m", Group: "node", Name: "role*lag", Key: "example.com/m:node.cross.role*lag", Expr: "role*lag", Pos: "m.go:11:2",
 				Axes: []Axis{{Name: "role", Bins: []string{"follower", "leader"}}, {Name: "lag", Bins: []string{"0", "2..7"}}},
@@ -141,7 +141,7 @@ func FuzzParse(f *testing.F) {
 		if name == "" || !utf8.ValidString(name) {
 			return
 		}
-		checkText(t, &Profile{Module: name, Items: []*Item{{Kind: name, Name: name, Key: name, Clauses: ijon.Clauses{Doc: name},
+		checkText(t, &Profile{Module: name, Items: []*Item{{Kind: name, Name: name, Key: name, Doc: name,
 			Axes: []Axis{{Name: name, Bins: []string{name, name}}}, Bins: []Bin{{Name: name, At: []int{1}, First: name}, {Name: name, Only: name}}}},
 			Edges: []*Edge{{name, name, name, name, 1}}})
 	})
@@ -162,7 +162,7 @@ func checkText(t *testing.T, p *Profile) {
 func large(n int) *Profile {
 	p := &Profile{Module: "example.com/large", Manifest: "0123456789abcdef"}
 	const perItem = 50
-	for k := 0; k < n; k++ {
+	for k := range n {
 		if k%perItem == 0 {
 			name := fmt.Sprintf("p%d", k/perItem)
 			p.Items = append(p.Items, &Item{Kind: "cross", Package: "example.com/large", Group: "g", Name: name, Key: "example.com/large:g.cross." + name,

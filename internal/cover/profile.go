@@ -58,9 +58,9 @@ func (e *Edge) function() string { return e.Package + "." + e.Func }
 // SplitPos splits a position, file:line:col. What it lacks is 0.
 func SplitPos(pos string) (file string, line, column int) {
 	for _, n := range []*int{&column, &line} {
-		if k := strings.LastIndexByte(pos, ':'); k >= 0 {
-			*n, _ = strconv.Atoi(pos[k+1:])
-			pos = pos[:k]
+		if before, number, ok := strings.CutLast(pos, ":"); ok {
+			*n, _ = strconv.Atoi(number)
+			pos = before
 		}
 	}
 	return pos, line, column

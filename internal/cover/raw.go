@@ -160,7 +160,7 @@ func (p *Profile) readForgotten(path string) error {
 	if err != nil {
 		return err
 	}
-	for _, word := range strings.Fields(string(text)) {
+	for word := range strings.FieldsSeq(string(text)) {
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 0 || n >= len(p.Items) {
 			return fmt.Errorf("%s: there is no item %s (it belongs to another program)", path, word)

@@ -25,8 +25,8 @@ func TestScore(t *testing.T) {
 func close(a, b float64) bool { return a-b < 1e-9 && b-a < 1e-9 }
 
 func TestScoreIsFullWhenAllIsMet(t *testing.T) {
-	rare := &Item{Kind: "sometimes", Clauses: ijon.Clauses{Rare: true}, Bins: []Bin{{Name: "true"}}}
-	third := &Item{Kind: "point", Clauses: ijon.Clauses{Weight: 3}, Bins: []Bin{{Name: "0", Hits: 1}, {Name: "1", Hits: 1}, {Name: "2", Hits: 1}}}
+	rare := &Item{Kind: "sometimes", Rare: true, Bins: []Bin{{Name: "true"}}}
+	third := &Item{Kind: "point", Weight: 3, Bins: []Bin{{Name: "0", Hits: 1}, {Name: "1", Hits: 1}, {Name: "2", Hits: 1}}}
 	none := &Item{Kind: "unreachable", Bins: []Bin{{Name: "reached", Kind: ijon.Never}}}
 	for _, c := range []struct {
 		items           []*Item

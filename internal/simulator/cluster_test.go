@@ -41,7 +41,7 @@ func TestCluster(t *testing.T) {
 	binary := build(t, "cluster", true, "build")
 	first := runCluster(t, binary, 1)
 	heard := map[string][]string{} // who has said something in which 10 ms
-	for _, line := range strings.Split(strings.TrimSpace(first), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(first), "\n") {
 		_, text, _ := strings.Cut(line, "harness| ") // after the time
 		who, when, _ := strings.Cut(text, " ")
 		heard[who] = append(heard[who], when)
@@ -118,7 +118,7 @@ func TestServers_Slow(t *testing.T) {
 	binary := build(t, "servers", true, "build")
 	first := runCluster(t, binary, 1)
 	var got []string
-	for _, line := range strings.Split(strings.TrimSpace(first), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(first), "\n") {
 		_, text, _ := strings.Cut(line, "| ") // after the time
 		got = append(got, text)
 	}

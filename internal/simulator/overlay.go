@@ -177,7 +177,7 @@ func placeOf(name string) string {
 	if file, ok := strings.CutPrefix(name, "abi/"); ok {
 		return "internal/runtime/" + file
 	}
-	if kernel := strings.TrimPrefix(name, "kernel/"); kernel != name {
+	if kernel, ok := strings.CutPrefix(name, "kernel/"); ok {
 		return "internal/syscall/" + kernel
 	}
 	return strings.TrimPrefix(name, "_std/")

@@ -54,12 +54,12 @@ func (d *Dictionary) Read(path string) error {
 // SplitLevel splits FILE@LEVEL, unless a file has that name. Without a level
 // it returns the highest.
 func SplitLevel(name string) (path string, level int) {
-	at := strings.LastIndexByte(name, '@')
-	level, err := strconv.Atoi(name[at+1:])
-	if _, missing := os.Stat(name); at < 0 || err != nil || missing == nil {
+	path, number, _ := strings.CutLast(name, "@")
+	level, err := strconv.Atoi(number)
+	if _, missing := os.Stat(name); err != nil || missing == nil {
 		return name, math.MaxInt
 	}
-	return name[:at], level
+	return path, level
 }
 
 // A reader reads one dictionary.

@@ -49,10 +49,8 @@ func (w *walker) comparison(x *ast.BinaryExpr) {
 
 // signOf returns i or u if the operands of a comparison are signed or unsigned integers, and else "".
 func (w *walker) signOf(x *ast.BinaryExpr) string {
-	for _, operand := range []ast.Expr{x.X, x.Y} {
-		if hasShift(operand) { // a conversion would give an untyped constant on its left another type
-			return ""
-		}
+	if slices.ContainsFunc([]ast.Expr{x.X, x.Y}, hasShift) { // a conversion would give an untyped constant on its left another type
+		return ""
 	}
 	switch t, _ := w.Info.TypeOf(x.X).Underlying().(*types.Basic); {
 	case t == nil || t.Info()&types.IsInteger == 0:

@@ -173,8 +173,8 @@ func (s *signature) carriesData(t reflect.Type) bool {
 	case t == contextType, t == writerType, t == s.client, inner.Kind() == reflect.Func, inner.Kind() == reflect.Chan:
 		return false
 	case inner.Kind() == reflect.Struct:
-		for i := range inner.NumField() {
-			if !isBookkeeping(inner, inner.Field(i)) {
+		for field := range inner.Fields() {
+			if !isBookkeeping(inner, field) {
 				return true
 			}
 		}

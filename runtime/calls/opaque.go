@@ -35,8 +35,7 @@ func membersOf(t reflect.Type) (members []member) {
 			members = append(members, m)
 		}
 	}
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for f := range t.Fields() {
 		for _, variant := range protobuf.Cases(t, f) {
 			add(variant.Elem().Field(0).Name, true)
 		}
@@ -60,7 +59,7 @@ func hiddenMember(message reflect.Type, name string) (m member, ok bool) {
 	if boxed {
 		t = reflect.PointerTo(t)
 	}
-	return member{StructField: reflect.StructField{Name: name, Type: t}, hidden: true, boxed: boxed}, true
+	return member{Name: name, Type: t, hidden: true, boxed: boxed}, true
 }
 
 // set gives the member a value in an addressable struct.

@@ -32,7 +32,7 @@ func (ps *patterns) add(line string, values []string) error {
 	if strings.TrimSpace(line) == "" {
 		return fmt.Errorf("%s has an empty pattern (name a method, a parameter or a field)", ps.field)
 	}
-	for _, text := range strings.Fields(line) {
+	for text := range strings.FieldsSeq(line) {
 		p := &pattern{text: text, elements: strings.Split(text, "."), values: values, literal: !strings.ContainsAny(text, `*?[\`)}
 		for _, e := range p.elements {
 			if _, err := path.Match(e, ""); err != nil || e == "" {

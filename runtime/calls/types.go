@@ -84,8 +84,8 @@ func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
 	if t = indirect(t); t.Kind() != reflect.Struct {
 		return nil
 	}
-	for i := range t.NumField() {
-		if f := t.Field(i); f.IsExported() && !strings.HasPrefix(f.Name, "XXX_") {
+	for f := range t.Fields() {
+		if f.IsExported() && !strings.HasPrefix(f.Name, "XXX_") {
 			fields = append(fields, f)
 		}
 	}
@@ -104,8 +104,8 @@ func functionOf(name string, t reflect.Type, receivers int) function {
 	for i := receivers; i < t.NumIn(); i++ {
 		f.in = append(f.in, t.In(i))
 	}
-	for i := range t.NumOut() {
-		f.out = append(f.out, t.Out(i))
+	for out := range t.Outs() {
+		f.out = append(f.out, out)
 	}
 	return f
 }
@@ -122,8 +122,8 @@ func methodsOf(t reflect.Type) (methods []function) {
 	if t.Kind() == reflect.Interface {
 		receivers = 0
 	}
-	for i := range t.NumMethod() {
-		if m := t.Method(i); m.IsExported() {
+	for m := range t.Methods() {
+		if m.IsExported() {
 			methods = append(methods, functionOf(m.Name, m.Type, receivers))
 		}
 	}

@@ -81,7 +81,7 @@ func leaves(n *view.Node, place string) (lines []string) {
 
 func TestView(t *testing.T) {
 	f, root := libraryFixture(t, Client{}), new(view.Node)
-	f.Read(root, "a", &view.Order{Masks: view.Masks{Refusals: []string{"not the leader"}}})
+	f.Read(root, "a", &view.Order{Refusals: []string{"not the leader"}})
 	const want = `.ListRacks().Name()[poems] = "poems"
 .Rack(name=n0).error = "request _ to _: no such rack"
 .Rack(name=n1).error = "request _ to _: no such rack"
@@ -128,7 +128,7 @@ func TestViewOfReadersAndGivenNames(t *testing.T) {
 			f.noteArguments(m, argumentsOf(m.args, combination{{name: "name", value: "y"}}.lookup), true)
 		}
 	}
-	f.Read(root, "a", &view.Order{Masks: view.Masks{Reads: []string{"Export"}}})
+	f.Read(root, "a", &view.Order{Reads: []string{"Export"}})
 	const want = `.Status().Self.Name = "a"
 .Export(name=x) = "all of x"
 .Export(name=y) = "all of y"`

@@ -7,7 +7,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
 // Machine adds a machine that runs the function main, as a program runs its main function. The name
@@ -16,7 +15,7 @@ import (
 //
 // Use Machine for a server that a function can start, and [Cluster.Program] for a main package.
 func (c *Cluster) Machine(name string, main func()) {
-	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: player.MainOf(orMisuse("Machine", main))}})
+	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Main: player.MainOf(orMisuse("Machine", main))})
 }
 
 // Program adds a machine that runs a main package with command-line arguments:
@@ -27,7 +26,7 @@ func (c *Cluster) Machine(name string, main func()) {
 // before it runs the harness. If the path ends in @VERSION, the program is built at that version of its
 // module, and is not instrumented.
 func (c *Cluster) Program(name, path string, arguments ...string) {
-	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{File: path, Args: arguments}, Versions: []string{path}})
+	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, File: path, Args: arguments, Versions: []string{path}})
 }
 
 // Setenv sets an environment variable with which a machine's process starts.

@@ -3,7 +3,6 @@
 package cluster
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -59,8 +58,8 @@ func (c *Cluster) Operation(name string, do func(machine string)) {
 		do = func(string) { orMisuse("Operation", nil)() }
 	}
 	c.spec.Operations = append(c.spec.Operations, spec.Operation{
-		Operation: operation.Operation{Name: name},
-		Do:        func(machine string, _ scenario.Choices) error { do(machine); return nil },
+		Name: name,
+		Do:   func(machine string, _ scenario.Choices) error { do(machine); return nil },
 	})
 }
 

@@ -22,7 +22,7 @@ func TestIncomplete(t *testing.T) {
 		{"a-1", ""},
 	} {
 		c := new(Cluster)
-		for _, name := range strings.Fields(test.machines) {
+		for name := range strings.FieldsSeq(test.machines) {
 			c.Machine(name, nil)
 		}
 		err := c.complete()

@@ -13,7 +13,7 @@ import (
 
 var steady = ijon.DeclareGroup(ijon.GroupSpec{
 	Name:   "steady",
-	Points: []ijon.PointSpec{{ItemSpec: ijon.ItemSpec{Name: "level"}, Bins: []ijon.Bin{{Name: "low"}}}},
+	Points: []ijon.PointSpec{{Name: "level", Bins: []ijon.Bin{{Name: "low"}}}},
 })
 
 // The world skips a sample that repeats the one before, which no trigger may notice.

@@ -69,7 +69,7 @@ func (n *registerNode) begin(r Request, writes bool) {
 		n.env.Read(r.ID, key, n.versions[key].value)
 	case n.bug == staysBusy && len(n.calls) >= 2: // a call whose messages are lost never ends
 	default:
-		n.calls[r.ID] = &registerCall{registerMessage: registerMessage{request: r.ID, key: key}, writes: writes}
+		n.calls[r.ID] = &registerCall{request: r.ID, key: key, writes: writes}
 		n.ask(n.calls[r.ID])
 	}
 }

@@ -101,7 +101,7 @@ func (b *broker) append(p int, value string) int64 {
 	if b.is("gaps") {
 		l.end += int64(b.Intn(3))
 	}
-	s, n := &slot{Message: Message{Offset: l.end, Value: value}}, len(l.slots)
+	s, n := &slot{Offset: l.end, Value: value}, len(l.slots)
 	l.slots, l.end = append(l.slots, s), l.end+1
 	switch {
 	case b.has("loses"), b.delivery.mayLose() && b.faulty && b.Intn(5) == 0:
@@ -111,9 +111,9 @@ func (b *broker) append(p int, value string) int64 {
 	case b.has("garbles"):
 		s.Value = strings.ToUpper(value)
 	case b.has("applies twice"):
-		l.slots, l.end = append(l.slots, &slot{Message: Message{Offset: l.end, Value: value}}), l.end+1
+		l.slots, l.end = append(l.slots, &slot{Offset: l.end, Value: value}), l.end+1
 	case l.held != "":
-		l.slots, l.end, l.held = append(l.slots, &slot{Message: Message{Offset: l.end, Value: l.held}}), l.end+1, ""
+		l.slots, l.end, l.held = append(l.slots, &slot{Offset: l.end, Value: l.held}), l.end+1, ""
 	case b.has("delays"):
 		l.slots, l.held = l.slots[:n], value
 	case n > 1 && l.slots[n-2].Offset < l.slots[n-1].Offset-1 && b.has("fills a gap"):

@@ -44,7 +44,7 @@ func shown() *model {
 	}
 	p := progressAt(61)
 	p.Account = &wire.Account{Faults: []wire.FaultCount{{Name: "kill", Injected: 31}, {Name: "partition", Injected: 9}, {Name: "wipe"}}}
-	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Rejected: 20}}}}
+	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", OK: 444, Rejected: 20}}}
 	p.Sweep = &progress.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
 	m.Update(p)
 	oneKill, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 1s\n"))

@@ -245,7 +245,7 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			count := p.count
 			p.scan()
 			if p.count > count && count > 0 {
-				i.events <- messageReceived{Message: wire.Message{Find: new(wire.Find)}, worker: i.index}
+				i.events <- messageReceived{Find: new(wire.Find), worker: i.index}
 			}
 		}
 	}
@@ -295,5 +295,5 @@ func saved(dir, kind string) (n int) {
 func (i *instance) report(p *aflProcess) {
 	s := p.stats
 	stats := wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}
-	i.events <- messageReceived{Message: wire.Message{Stats: &stats}, worker: i.index, afl: &s}
+	i.events <- messageReceived{Stats: &stats, worker: i.index, afl: &s}
 }

@@ -40,7 +40,7 @@ func beAFL(what string) {
 		}
 		must(os.MkdirAll(to, 0o700))
 		n := 0
-		for _, f := range strings.Split(what, ", ") {
+		for f := range strings.SplitSeq(what, ", ") {
 			if input, ok := strings.CutPrefix(f, kind+" "); ok {
 				must(os.WriteFile(filepath.Join(to, fmt.Sprintf("id:%06d,sig:06,src:000000,op:havoc", n)), []byte(input), 0o600))
 				n++

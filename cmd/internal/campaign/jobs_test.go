@@ -24,7 +24,7 @@ func TestPool(t *testing.T) {
 		s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 		s.aside.files = []string{"kept"}
 		for i := range 8 * unthinned {
-			s.addRepeat(triage.Suspect{Order: i, Outcome: wire.Outcome{Key: "old"}})
+			s.addRepeat(triage.Suspect{Order: i, Key: "old"})
 		}
 		s.jobs.ascribe(progress.Ascription{To: "a"})
 		s.jobs.ascribe(progress.Ascription{To: "k", Known: true})
@@ -53,7 +53,7 @@ func TestNextJob(t *testing.T) {
 			s.confirming = new(triage.Suspect)
 		}
 		s.jobs.add(triage.Suspect{Order: 2, Failure: new(folder.Failure)})
-		s.jobs.add(triage.Suspect{Order: 1, Outcome: wire.Outcome{Key: "old"}})
+		s.jobs.add(triage.Suspect{Order: 1, Key: "old"})
 		if got := s.nextJob(); got != test.want {
 			t.Errorf("%s: job %d, want %d", name, got, test.want)
 		}
@@ -64,7 +64,7 @@ func TestShortRunsGoFirst(t *testing.T) {
 	for want, c := range []Config{{KeepGoing: true, Workers: 1, Execs: 10}, {KeepGoing: true, Workers: 1}} {
 		s := searchWith(c)
 		for i, input := range []string{"long", "ab", "cd"} {
-			s.addRepeat(triage.Suspect{Order: i, Outcome: wire.Outcome{Key: "old", Input: []byte(input)}})
+			s.addRepeat(triage.Suspect{Order: i, Key: "old", Input: []byte(input)})
 		}
 		if got := s.nextJob(); got != want {
 			t.Errorf("with -execs %d: job %d, want %d", c.Execs, got, want)

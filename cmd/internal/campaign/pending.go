@@ -154,7 +154,7 @@ func (s seenFiles) take(f corpus.File, final bool) bool {
 }
 
 func newPending(input []byte, ending wire.Ending, why string) *triage.Suspect {
-	return &triage.Suspect{Outcome: wire.Outcome{Ending: ending, Key: why, Input: input}, Died: true, Pending: true}
+	return &triage.Suspect{Ending: ending, Key: why, Input: input, Died: true, Pending: true}
 }
 
 // drop notes that an input has been judged.

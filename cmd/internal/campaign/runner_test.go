@@ -55,7 +55,7 @@ func TestMinimizeBytes(t *testing.T) {
 	f := &folder.Failure{Key: "Leader completeness!", Ending: wire.Violated, Hits: 1, Runs: 1, Input: []byte(strings.Repeat("a", 30) + "X" + strings.Repeat("b", 50))}
 	for _, cluster := range []bool{false, true} {
 		var sizes []int
-		d := &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: cluster}}
+		d := &wire.Description{Record: 1, Scenarios: cluster}
 		smaller, err := refine.Minimize(context.Background(), r, f, d, func(size int) { sizes = append(sizes, size) })
 		if err != nil || string(smaller) != "X" {
 			t.Errorf("cluster %v: %q, %v", cluster, smaller, err)
@@ -83,7 +83,7 @@ func TestRunnerTimeline(t *testing.T) {
 // played again.
 func TestTimelineOfDeath(t *testing.T) {
 	r := runner(t, "exits")
-	o, err := r.Failure(repro.Input{Data: []byte("ABCDXEF")}, &wire.Description{Layout: wire.Layout{Record: 1}}).Trace(t.Context())
+	o, err := r.Failure(repro.Input{Data: []byte("ABCDXEF")}, &wire.Description{Record: 1}).Trace(t.Context())
 	if err != nil || o.Ending != wire.Exit || strings.Join(o.Timeline, " ") != "A B C D" {
 		t.Errorf("outcome %+v, %v", o, err)
 	}

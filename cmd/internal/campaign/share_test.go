@@ -19,7 +19,7 @@ func TestExaminingShare(t *testing.T) {
 	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), meter.New()
 	s.tally = newTally(nil, 1)
 	s.Known = known.Bugs{{Cause: &cause.Cause{Key: "another"}}}
-	by := &triage.Triage{Config: triage.Config{Folder: new(folder.Folder), Known: s.Known}}
+	by := &triage.Triage{Folder: new(folder.Folder), Known: s.Known}
 	by.Target.SetMeter(m)
 	s.refiner = refine.New(by, refine.Config{})
 	s.refiner.Start()
@@ -27,7 +27,7 @@ func TestExaminingShare(t *testing.T) {
 	s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 	s.aside.files = []string{"kept"}
 	for i := range 4 {
-		s.addRepeat(triage.Suspect{Order: i, Outcome: wire.Outcome{Key: "old"}})
+		s.addRepeat(triage.Suspect{Order: i, Key: "old"})
 	}
 	s.jobs.waiting = s.jobs.waiting[1:] // the first with its message has been examined
 	for _, test := range []struct {
@@ -48,7 +48,7 @@ func TestExaminingShare(t *testing.T) {
 	}
 
 	s.tally.alive = 0
-	s.addRepeat(triage.Suspect{Order: 4, Outcome: wire.Outcome{Key: "old", Text: "another message"}})
+	s.addRepeat(triage.Suspect{Order: 4, Key: "old", Text: "another message"})
 	if job := s.nextJob(); job != 3 {
 		t.Fatalf("job %d is due, and not the run with a new message", job)
 	}

@@ -38,7 +38,7 @@ func TestChooseSteering(t *testing.T) {
 
 func TestSteeringOfNodes(t *testing.T) {
 	edges := []string{"edges"}
-	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	d := &wire.Description{OfNodes: true}
 	for _, test := range []struct {
 		config Config
 		want   string // the mode and the channels, or a part of the error

@@ -103,7 +103,7 @@ func (t *target) main() {
 
 func (t *target) describe() *wire.Description {
 	return &wire.Description{
-		Args: []string{"[]byte"}, Seeds: [][]byte{[]byte("seed")}, Layout: wire.Layout{Record: 1},
+		Args: []string{"[]byte"}, Seeds: [][]byte{[]byte("seed")}, Record: 1,
 		Annotations: []ijon.Annotation{{Verb: "max", Name: "term"}},
 		Items:       items(t.how), Counters: 2, Module: "example.com/p", Manifest: t.how,
 	}
@@ -112,8 +112,8 @@ func (t *target) describe() *wire.Description {
 // items is a point with a bin for each first letter, and one that nothing hits.
 // A program that was changed has one more, at the front, and lacks the bin A.
 func items(how string) []ijon.Item {
-	letter := ijon.Item{Kind: "point", Group: "input", Name: "letter", Key: "input.point.letter"}
-	letter.Goal = "spelling"
+	letter := ijon.Item{Kind: "point", Group: "input", Name: "letter", Key: "input.point.letter",
+		Goal: "spelling"}
 	for c := 'A'; c <= 'Z'; c++ {
 		letter.Bins = append(letter.Bins, ijon.Bin{Name: string(c)})
 	}

@@ -65,7 +65,7 @@ func TestLeaked(t *testing.T) {
 		"goroutine 9 [select]:\nexample.com/m.(*T).loop(0x1)\n\t/home/me/m.go:14 +0x1\n" + started +
 		"goroutine 10 [select (no cases)]:\nexample.com/m.TestX.func1(...)\n\t/home/me/m_test.go:3\nsync.(*WaitGroup).Go.func1()\n\t/go/src/sync/waitgroup.go:1 +0x1\n" +
 		"created by sync.(*WaitGroup).Go in goroutine 7\n\t/go/src/sync/waitgroup.go:2 +0x1\n"
-	if got, want := judged(Run{Test: "TestX", Log: log, Report: Report{Cause: "leaks"}}, 1, nil), "m.go:5: leak: goroutines still running: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
+	if got, want := judged(Run{Test: "TestX", Log: log, Cause: "leaks"}, 1, nil), "m.go:5: leak: goroutines still running: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -175,7 +175,7 @@ func TestDeadlockPlace(t *testing.T) {
 	log := "goroutine 1 [chan receive]:\n" + run + "m.TestMain(...)\n\t/m/m_test.go:3 +0x1\nmain.main()\n\t_testmain.go:1 +0x1\n\n" +
 		"goroutine 7 [chan receive]:\n" + run + "m.TestX(...)\n\t/m/m_test.go:10 +0x1\n" + runner +
 		"goroutine 8 [sync.WaitGroup.Wait]:\nerrgroup.(*Group).Wait(...)\n\t/mod/sync@v1.0.0/errgroup.go:5 +0x1\nm.TestX.func1(...)\n\t/m/m_test.go:12 +0x1\n" + runner
-	if got := judged(Run{Test: "TestX", Log: log, Report: Report{Cause: "deadlock"}}, 2, nil); !strings.HasPrefix(got, "m_test.go:12: deadlock") {
+	if got := judged(Run{Test: "TestX", Log: log, Cause: "deadlock"}, 2, nil); !strings.HasPrefix(got, "m_test.go:12: deadlock") {
 		t.Errorf("got %s", got)
 	}
 }

@@ -82,12 +82,12 @@ func (f *Flake) Inconclusive() bool {
 // Place returns the file and line of the failure, or no file if that cannot be found.
 func (f *Flake) Place() (file string, line int) {
 	pos := cmp.Or(f.Failure.Path, f.Failure.Pos)
-	i := strings.LastIndexByte(pos, ':')
-	line, err := strconv.Atoi(pos[i+1:])
-	if i < 0 || err != nil {
+	file, number, _ := strings.CutLast(pos, ":")
+	line, err := strconv.Atoi(number)
+	if err != nil {
 		return "", 0
 	}
-	if file = pos[:i]; !filepath.IsAbs(file) {
+	if !filepath.IsAbs(file) {
 		file = filepath.Join(f.Dir, file)
 	}
 	if _, err := os.Stat(file); err != nil {

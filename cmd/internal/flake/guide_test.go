@@ -15,7 +15,7 @@ func follow(atOnce int, spots func(World) []Spot) (worlds []World) {
 			worlds = append(worlds, World{Seed: seed, Recipe: recipe})
 		}
 		for n := len(worlds) - 1; n >= first; n-- {
-			g.add(n, &Run{World: worlds[n], Failure: Failure{Outcome: Pass}, Report: Report{Spots: spots(worlds[n])}})
+			g.add(n, &Run{World: worlds[n], Outcome: Pass, Spots: spots(worlds[n])})
 		}
 	}
 	return worlds

@@ -5,14 +5,13 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/mutants"
-	"github.com/ijongo/ijongo/rewrite/mutant"
 )
 
 func TestMutantsOfSeveralModules(t *testing.T) {
 	r := &mutants.Report{Verdicts: []*mutants.Verdict{
-		{Mutant: mutant.Mutant{Pos: "kv.go:1:1"}, Fate: mutants.Caught},
-		{Mutant: mutant.Mutant{Pos: "kv.go:2:1"}, Fate: mutants.NeverReached, Executed: true},
-		{Mutant: mutant.Mutant{Pos: "example.com/log@v1.0.0/log.go:1:1"}, Fate: mutants.NotNoticed},
+		{Pos: "kv.go:1:1", Fate: mutants.Caught},
+		{Pos: "kv.go:2:1", Fate: mutants.NeverReached, Executed: true},
+		{Pos: "example.com/log@v1.0.0/log.go:1:1", Fate: mutants.NotNoticed},
 	}}
 	text := Mutants{}.Report(r)
 	for _, want := range []string{"ran, but always did the same", "example.com/log  0 of 1 caught", "the main module  1 of 2 caught"} {

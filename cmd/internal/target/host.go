@@ -62,8 +62,8 @@ func identify(file string) (hash string, dynamic bool) {
 	}
 	if note := f.Section(".note.go.buildid"); note != nil {
 		text, _ := note.Data() // without it there is no slash
-		if i := strings.LastIndexByte(string(text), '/'); i >= 0 {
-			hash = strings.TrimRight(string(text[i+1:]), "\x00")
+		if _, last, ok := strings.CutLast(string(text), "/"); ok {
+			hash = strings.TrimRight(last, "\x00")
 		}
 	}
 	return hash, f.Section(".interp") != nil

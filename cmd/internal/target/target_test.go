@@ -206,7 +206,7 @@ func TestBundledTarget(t *testing.T) {
 		{folder.Info{}, "/bin/0/target.test"},
 		{folder.Info{Tags: "b"}, "FuzzOther needs a build with -tags b, but the bundle was made without -tags"},
 		{folder.Info{With: []string{"x@v1.0.0"}}, "needs a build with -with [x@v1.0.0]"},
-		{folder.Info{Setting: folder.Setting{Changed: "main"}}, "needs a build with -changed main"},
+		{folder.Info{Changed: "main"}, "needs a build with -changed main"},
 		{folder.Info{Annotations: []string{"/a.ijon"}}, "with -annotations [/a.ijon], but the bundle was made with -annotations"},
 	} {
 		target, err := s.Open(t.Context(), Spec{Package: "./harness", Run: "Other", Info: c.info})
@@ -234,7 +234,7 @@ func TestBundledTests(t *testing.T) {
 		{folder.Info{Tags: "slow"}, []string{"-p=2", "-tags=slow"}, "1 [-tags=slow]"},
 		{folder.Info{}, []string{"-race"}, "not built with -race"},
 		{folder.Info{With: []string{"x@v1.0.0"}}, nil, "not built with -with x@v1.0.0"},
-		{folder.Info{Setting: folder.Setting{Changed: "main"}}, nil, "not built with -changed main"},
+		{folder.Info{Changed: "main"}, nil, "not built with -changed main"},
 	} {
 		config := &suite.Config{Patterns: []string{"./..."}, Flags: c.flags}
 		var packages []suite.Package

@@ -33,7 +33,7 @@ var known = parse(text + "\n" + placesText + "\n" + mutantsText)
 
 func parse(text string) map[string]string {
 	decls := map[string]string{}
-	for _, decl := range strings.Split(strings.TrimSpace(text), "\n\n") {
+	for decl := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
 		_, name, _ := strings.Cut(decl, " ijongo_")
 		name = name[:strings.IndexAny(name, " (")]
 		decls[name] = decl

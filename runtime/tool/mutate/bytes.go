@@ -24,7 +24,7 @@ const (
 )
 
 func newByteMutator(r *RNG, maxLen int, v Vocabulary) *byteMutator {
-	s := &byteMutator{havoc: havoc{rng: r}, max: maxLen, words: v.upTo(maxLen)}
+	s := &byteMutator{rng: r, max: maxLen, words: v.upTo(maxLen)}
 	s.begin(s.changes(v))
 	return s
 }

@@ -30,7 +30,7 @@ type scheduler struct {
 }
 
 func newScheduler(r *RNG, l ijon.Layout, maxLen int, v Vocabulary) *scheduler {
-	s := &scheduler{havoc: havoc{rng: r}, layout: l, header: l.Header, record: l.Record, swarm: newSwarm(l.Kinds)}
+	s := &scheduler{rng: r, layout: l, header: l.Header, record: l.Record, swarm: newSwarm(l.Kinds)}
 	s.max = max((maxLen-l.Header)/l.Record, 1)
 	if l.Most > 0 {
 		s.max = min(s.max, l.Most)

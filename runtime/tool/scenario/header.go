@@ -324,7 +324,7 @@ type phrase struct {
 }
 
 func (p phrase) read(l *line, example string) {
-	for _, word := range strings.Fields(p.words) {
+	for word := range strings.FieldsSeq(p.words) {
 		l.expect(word, example)
 	}
 	*p.on = true

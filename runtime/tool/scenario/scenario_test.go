@@ -92,10 +92,10 @@ func TestVersion1(t *testing.T) {
 	want := Step{
 		Pos: Pos{26, 1}, Delay: 3 * time.Millisecond, Seed: DefaultSeed(6),
 		When: &Trigger{
-			State: State{Pos: Pos{26, 6}, Name: "installs"}, Nth: 11,
+			Pos: Pos{26, 6}, Name: "installs", Nth: 11,
 			On: Target{Pos: Pos{26, 18}, Kind: Holder, State: State{Pos: Pos{26, 26}, Name: "node.role", Value: "Follower"}},
 		},
-		Action: Action{Verb: PowerCut, Target: Target{Pos: Pos{26, 79}, Kind: It}, For: time.Second},
+		Verb: PowerCut, Target: Target{Pos: Pos{26, 79}, Kind: It}, For: time.Second,
 	}
 	if got := s.Steps[6]; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %#v, %#v", got, got.When)

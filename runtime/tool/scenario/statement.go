@@ -14,15 +14,12 @@ func NthStatement(text string, n int) string { return text + " // " + ordinal(n)
 
 // SplitStatement is the inverse of [NthStatement]. For a text alone n is 0.
 func SplitStatement(value string) (text string, n int) {
-	i := strings.LastIndex(value, " // ")
-	if i < 0 {
+	text, nth, _ := strings.CutLast(value, " // ")
+	n, err := strconv.Atoi(strings.TrimRight(nth, "stndrh"))
+	if err != nil || n < 1 || value != NthStatement(text, n) {
 		return value, 0
 	}
-	n, err := strconv.Atoi(strings.TrimRight(value[i+len(" // "):], "stndrh"))
-	if err != nil || n < 1 || value != NthStatement(value[:i], n) {
-		return value, 0
-	}
-	return value[:i], n
+	return text, n
 }
 
 // quoteStatement sets code apart from the words of a step.

@@ -18,7 +18,7 @@ func TestSplitStatement(t *testing.T) {
 
 func TestStatementsAreReadBack(t *testing.T) {
 	for _, value := range []string{"mu.Unlock() // 2nd", "f(`a`)", `log.Print("a: b, #c\n")`, "f(\"\t\u0085\")"} {
-		s := &Scenario{Steps: []Step{{When: &Trigger{State: State{Kind: Func, Name: "m.f", Value: value}, Nth: 1}}}}
+		s := &Scenario{Steps: []Step{{When: &Trigger{Kind: Func, Name: "m.f", Value: value, Nth: 1}}}}
 		if got := mustParse(t, string(s.Format())).Steps[0].When.Value; got != value {
 			t.Errorf("%q is read back as %q", value, got)
 		}

@@ -128,7 +128,7 @@ func TestFixedSeedBeginsAgainForEachRunAndNode(t *testing.T) {
 }
 
 func TestStoredFunctionCrossesOnlyInNodeWithoutDisk(t *testing.T) {
-	c := &Crossing{Cause: draw.Cause{Pos: "stored"}}
+	c := &Crossing{Pos: "stored"}
 	sprint := Before(c.Writes, fmt.Sprint)
 	defer draw.SetInNode(false)
 	for _, step := range []struct{ inNode, ownDisk, named bool }{{false, false, false}, {true, true, false}, {true, false, true}} {

@@ -6,14 +6,14 @@ import "testing"
 
 func TestVerdict(t *testing.T) {
 	for account, code := range map[*Account]int{
-		{Runs: 10}:                         0,
-		{Runs: 10, Gaps: Gaps{Silent: 9}}:  0,
-		{Runs: 10, Gaps: Gaps{Silent: 10}}: 2,
-		{}:                                 2,
-		{Runs: 10, Unaccounted: 1}:         2,
-		{Runs: 10, Untested: 1}:            2,
-		{Runs: 10, Failures: 1}:            1,
-		{Failures: 1, Unaccounted: 1, Gaps: Gaps{Silent: 1}}: 1,
+		{Runs: 10}:                               0,
+		{Runs: 10, Silent: 9}:                    0,
+		{Runs: 10, Silent: 10}:                   2,
+		{}:                                       2,
+		{Runs: 10, Unaccounted: 1}:               2,
+		{Runs: 10, Untested: 1}:                  2,
+		{Runs: 10, Failures: 1}:                  1,
+		{Failures: 1, Unaccounted: 1, Silent: 1}: 1,
 	} {
 		if got := account.Verdict().ExitCode(); got != code {
 			t.Errorf("%+v: exit code %d, want %d", account, got, code)

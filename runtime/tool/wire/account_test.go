@@ -29,7 +29,7 @@ func TestAccountsAddUp(t *testing.T) {
 }
 
 func TestAConfirmationMakesARunDearer(t *testing.T) {
-	run := func(cpu time.Duration) DearRun { return DearRun{Cost: Cost{CPU: cpu}, Name: fmt.Sprint(int(cpu))} }
+	run := func(cpu time.Duration) DearRun { return DearRun{CPU: cpu, Name: fmt.Sprint(int(cpu))} }
 	var a Account
 	for cpu := time.Duration(1); cpu <= 8; cpu++ {
 		a.AddRun(run(cpu))

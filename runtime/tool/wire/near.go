@@ -54,10 +54,7 @@ func WithEdit(text []byte, edit string) []byte {
 
 // EditOf returns the edit of [WithEdit], or "" if an input has none.
 func EditOf(input []byte) string {
-	i := bytes.LastIndex(input, []byte(editComment))
-	if i < 0 {
-		return ""
-	}
-	edit, _ := strconv.Unquote(string(bytes.TrimSpace(input[i+len(editComment):]))) // or it is a comment of the user's
+	_, quoted, _ := bytes.CutLast(input, []byte(editComment))
+	edit, _ := strconv.Unquote(string(bytes.TrimSpace(quoted))) // or it is a comment of the user's
 	return edit
 }

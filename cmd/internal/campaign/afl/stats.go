@@ -36,7 +36,7 @@ func ReadStats(dir string) (Stats, error) {
 // parseStats reads lines of the form "name : value".
 func parseStats(text string) (s Stats, err error) {
 	values := make(map[string]string)
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if name, value, ok := strings.Cut(line, ":"); ok {
 			values[strings.TrimSpace(name)] = strings.TrimSpace(value)
 		}

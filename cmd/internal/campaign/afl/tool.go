@@ -74,7 +74,7 @@ const lastLines = 14
 // LastLines returns the last lines of the text, without blank ones.
 func LastLines(text string) string {
 	var lines []string
-	for _, l := range strings.Split(text, "\n") {
+	for l := range strings.SplitSeq(text, "\n") {
 		if strings.TrimSpace(l) != "" {
 			lines = append(lines, strings.TrimRight(l, " "))
 		}

@@ -99,8 +99,8 @@ func (s *Search) Answers() (all []Answer) {
 func (s *Search) answer(q *funnel.Question) Answer {
 	counts := countsOf(&s.Counts, q)
 	a := Answer{
-		Goal: verdict.Goal{Name: q.Name, Reached: runsFrom(counts, q.Reach), Passed: counts.Ends.Passed},
-		Tag:  q.Goal, Asked: q.Asked, Suspicion: q.Suspicion != nil, Never: q.IsCheck(), Runs: s.Counts.Runs, Ends: counts.Ends,
+		Name: q.Name, Reached: runsFrom(counts, q.Reach), Passed: counts.Ends.Passed,
+		Tag: q.Goal, Asked: q.Asked, Suspicion: q.Suspicion != nil, Never: q.IsCheck(), Runs: s.Counts.Runs, Ends: counts.Ends,
 		Nearest: s.Nearest[q.Name],
 	}
 	for _, found := range s.Found {
@@ -193,7 +193,7 @@ func Brief(all []Answer) []Answer {
 		a := &all[i]
 		a.Stages = slices.Clone(a.Stages)
 		for k, s := range a.Stages {
-			a.Stages[k] = Stage{Stage: cover.Stage{Text: s.Text}, Runs: s.Runs, Why: s.Why, Cause: s.Cause}
+			a.Stages[k] = Stage{Text: s.Text, Runs: s.Runs, Why: s.Why, Cause: s.Cause}
 		}
 	}
 	return all

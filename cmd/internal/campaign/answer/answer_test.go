@@ -32,7 +32,7 @@ type runs struct {
 
 // answerTo returns the answer after some runs, each of which a process of its own has counted.
 func answerTo(isNever bool, found []Found, all ...runs) Answer {
-	item := ijon.Item{Kind: "seq", Name: "s", Key: "s", Clauses: ijon.Clauses{Goal: "s"}, Bins: []ijon.Bin{
+	item := ijon.Item{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
 		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: ijon.Info},
 		{Name: "2/2 start"}, {Name: "2/2 not on n", Kind: ijon.Info}, {Name: "2/2 not late", Kind: ijon.Info},
 		{Name: "2/2 ended by heal", Kind: ijon.Info}, {Name: "2/2 dropped", Kind: ijon.Info},

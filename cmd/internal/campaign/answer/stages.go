@@ -55,7 +55,7 @@ func (s *Search) missed(q *funnel.Question, isReached bool) (list []Stage) {
 	}
 	for _, id := range q.Visits {
 		if a := &s.Description.Annotations[id]; !isReached {
-			stage := Stage{Stage: cover.Stage{Text: string(a.Verb) + " " + a.Name}, Pos: a.Pos}
+			stage := Stage{Text: string(a.Verb) + " " + a.Name, Pos: a.Pos}
 			s.explain(&stage, 0, id)
 			list = append(list, stage)
 		}

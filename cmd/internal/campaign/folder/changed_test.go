@@ -20,7 +20,7 @@ func TestStampNamesNoCommit(t *testing.T) {
 		{"example.com/kv@v1.0.0", scenario.State{Kind: scenario.Aimed}, "example.com/kv@v1.0.0", ""},
 		{"/m/fix.diff", scenario.State{Name: "m.F#1"}, "fix.diff", ""},
 	} {
-		info := Info{Setting: Setting{Changed: test.changed}, ChangedFuncs: []string{"m.F"}, Instrument: "/m/a/...,b"}
+		info := Info{Changed: test.changed, ChangedFuncs: []string{"m.F"}, Instrument: "/m/a/...,b"}
 		s := &scenario.Scenario{Steps: []scenario.Step{{When: &scenario.Trigger{State: test.state}}}}
 		info.Stamp(s, "/m", wire.Outcome{})
 		if b := s.Build; b.Changed != test.line || strings.Join(b.Aims, " ") != test.aims || b.Instrument != "./a/...,b" {

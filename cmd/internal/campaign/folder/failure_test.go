@@ -21,7 +21,7 @@ func TestNameOfFailure(t *testing.T) {
 }
 
 func TestSize(t *testing.T) {
-	d := &wire.Description{Layout: wire.Layout{Header: 2, Record: 3}}
+	d := &wire.Description{Header: 2, Record: 3}
 	for input, want := range map[string]int{"\x01": 0, "\x01\x02": 0, "\x01\x02\x03\x00\x00\x04\x09\x09\x07": 2} {
 		if n, _ := Size(repro.Input{Data: []byte(input)}, d); n != want {
 			t.Errorf("%q has %d events, want %d", input, n, want)

@@ -9,18 +9,18 @@ import (
 )
 
 func TestJudge(t *testing.T) {
-	inVain := &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{Rejected: enoughOperations}}}}
+	inVain := &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Rejected: enoughOperations}}}
 	for name, test := range map[string]struct {
 		p    Progress
 		want string // the verdict, and a part of its reason
 	}{
-		"a pass":         {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 8}}, "passed"},
+		"a pass":         {Progress{Runs: 9, Silent: 8}, "passed"},
 		"a failure":      {Progress{Runs: 9, Failures: 1, Unexamined: 1}, "failed"},
 		"accepted runs":  {Progress{Runs: 9, Aside: []Aside{{Class: wire.Known, Runs: 1}, {Class: wire.Unsought, Runs: 1}, {Class: wire.Dismissed, Runs: 1}}}, "passed"},
 		"not examined":   {Progress{Runs: 9, Unexamined: 1}, "inconclusive: another cause"},
 		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.AfterOutage, Runs: 1}}}, "inconclusive: LongestOutage"},
-		"all skipped":    {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}}, "inconclusive: skipped"},
-		"all undecided":  {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
+		"all skipped":    {Progress{Runs: 9, Silent: 9}, "inconclusive: skipped"},
+		"all undecided":  {Progress{Runs: 9, Silent: 9, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
 		"no run":         {Progress{}, "inconclusive: no run"},
 		"never succeeds": {Progress{Runs: 9, Workloads: inVain}, "inconclusive: calls of add"},
 	} {

@@ -6,11 +6,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 func TestGoalsOf(t *testing.T) {
-	cross := &cover.Item{Kind: "cross", Group: "g", Name: "c", Clauses: ijon.Clauses{Goal: "lag"}, Bins: []cover.Bin{
+	cross := &cover.Item{Kind: "cross", Group: "g", Name: "c", Goal: "lag", Bins: []cover.Bin{
 		{Name: "a*0", At: []int{0, 0}},
 		{Name: "a*1", At: []int{0, 1}},
 		{Name: "a*2", At: []int{0, 2}, Hits: 1, When: 10 * time.Second},

@@ -14,7 +14,7 @@ func TestAConfirmationKeepsToTheLimitOfCost(t *testing.T) {
 		{Turns: limit / 4, Limit: limit}: 4,
 		{Turns: 7 * limit, Limit: limit}: 1,
 	} {
-		s := Suspect{Outcome: wire.Outcome{Played: &wire.Played{Cost: &cost}}}
+		s := Suspect{Played: &wire.Played{Cost: &cost}}
 		if got := s.affords(); got != want {
 			t.Errorf("%+v: %d runs, want %d", cost, got, want)
 		}

@@ -128,7 +128,7 @@ func (t *Triage) name(ctx context.Context, f *folder.Failure) (_ *folder.Failure
 		if again != nil {
 			others = JobsFor(slices.Delete(earlier, i, i+1), f.Input)
 			if !bytes.Equal(old.Input, f.Original) {
-				others = append(others, Suspect{Outcome: wire.Outcome{Ending: f.Ending, Key: f.Key, Input: f.Original}, FoundIn: f.FoundIn})
+				others = append(others, Suspect{Ending: f.Ending, Key: f.Key, Input: f.Original, FoundIn: f.FoundIn})
 			}
 			return again, others, nil
 		}
@@ -167,7 +167,7 @@ func (t *Triage) WithinSettings(ctx context.Context, r *process.Runner, input []
 // JobsFor returns the jobs for the earlier failures of the key with which an input has failed.
 func JobsFor(stored []*folder.Failure, input []byte) (jobs []Suspect) {
 	for _, f := range stored {
-		jobs = append(jobs, Suspect{Outcome: wire.Outcome{Key: f.Key, Input: input}, Stored: f})
+		jobs = append(jobs, Suspect{Key: f.Key, Input: input, Stored: f})
 	}
 	return jobs
 }

@@ -7,13 +7,12 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func TestOneRunConfirmsACostlyFailure(t *testing.T) {
-	s := &Suspect{Outcome: wire.Outcome{Ending: wire.Violated, Key: "lost"}}
+	s := &Suspect{Ending: wire.Violated, Key: "lost"}
 	for _, test := range []struct {
 		key   string
 		hits  int
@@ -26,7 +25,7 @@ func TestOneRunConfirmsACostlyFailure(t *testing.T) {
 		{"another", 1, costlyTurns, false},
 	} {
 		again := wire.Outcome{Ending: wire.Violated, Key: test.key, Played: &wire.Played{Digest: wire.Digest{Turns: test.turns}}}
-		if got := new(Triage).enough(s, &confirmation{Outcome: again, Rate: lab.Rate{Hits: test.hits, Runs: 1}}); got != test.want {
+		if got := new(Triage).enough(s, &confirmation{Outcome: again, Hits: test.hits, Runs: 1}); got != test.want {
 			t.Errorf("%+v: got %v", test, got)
 		}
 	}
@@ -55,8 +54,8 @@ func TestConfirmingHasALimit(t *testing.T) {
 		by.Target.SetMeter(meter.New())
 		stated := &wire.Account{Kinds: []wire.Part{{Runs: 1, CPU: test.usual}}}
 		by.Target.Meter().Open(0, wire.TaskSearch).Receive(&wire.Message{Statement: &wire.Statement{Account: stated}})
-		s := &Suspect{Outcome: wire.Outcome{Ending: wire.Violated, Key: "lost"}, Died: test.died}
-		c := &confirmation{Outcome: s.Outcome, Rate: lab.Rate{Hits: test.hits, Runs: test.runs}, cpu: test.cpu}
+		s := &Suspect{Ending: wire.Violated, Key: "lost", Died: test.died}
+		c := &confirmation{Outcome: s.Outcome, Hits: test.hits, Runs: test.runs, cpu: test.cpu}
 		if got := by.enough(s, c); got != test.want {
 			t.Errorf("%+v: got %v", test, got)
 		}

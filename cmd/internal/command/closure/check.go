@@ -83,7 +83,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{Result: Result{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known}, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
+	c := &checker{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
 	c.follow(runner.Harness(d), x, files)
 	seeds := c.kind.Others
 	if c.kind.Costly {

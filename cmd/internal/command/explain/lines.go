@@ -61,7 +61,7 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 	var added []Line
 	for _, s := range r.Spans {
 		if s.Kind == wire.SpanState {
-			added = append(added, Line{Record: wire.Record{At: s.At, Kind: wire.Changed, Machine: s.Machine, Text: s.Name + " becomes " + s.Text}, rank: ordinary})
+			added = append(added, Line{At: s.At, Kind: wire.Changed, Machine: s.Machine, Text: s.Name + " becomes " + s.Text, rank: ordinary})
 		}
 	}
 	for _, e := range evidence {

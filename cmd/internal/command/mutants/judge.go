@@ -34,7 +34,7 @@ type trial struct {
 // judge returns the verdict on a mutant. If no run of the baseline executes its code, it gets no search.
 func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdict, error) {
 	runs, differs := base.reaching(m, s.Seed)
-	t := &trial{Session: s, base: base, Verdict: Verdict{Mutant: m.Mutant, Fate: NeverReached, Executed: len(runs) > 0}}
+	t := &trial{Session: s, base: base, Mutant: m.Mutant, Fate: NeverReached, Executed: len(runs) > 0}
 	t.on, t.off = s.runner(1+m.number), s.runner(-1-m.number)
 	defer t.on.Fresh()
 	defer t.off.Fresh()
@@ -169,8 +169,8 @@ var checkNames = map[wire.Ending]string{wire.Panic: "panic", wire.Crash: "crash"
 
 // play makes a run, and reports whether it fails in a way that is not known.
 func (t *trial) play(ctx context.Context, r *process.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
-	j := judge.Judge{Harness: repro.Harness{Runner: r, Description: t.desc}, Selects: t.selects}
-	v, err := j.Decide(ctx, judge.Input{Input: repro.Input{Data: input}}, 0)
+	j := judge.Judge{Runner: r, Description: t.desc, Selects: t.selects}
+	v, err := j.Decide(ctx, judge.Input{Data: input}, 0)
 	if err != nil {
 		return o, false, err
 	}

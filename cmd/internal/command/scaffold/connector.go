@@ -26,7 +26,7 @@ type connector struct {
 // takenByCluster are the names in the harness of a cluster that an import must not have.
 var takenByCluster = []string{"testing", "cluster", "calls", "connect", "services", "machine", "address", "conn", "err", "work"}
 
-func newConnector() *connector { return &connector{speller: speller{taken: takenByCluster}} }
+func newConnector() *connector { return &connector{taken: takenByCluster} }
 
 // source returns the declarations.
 func (c *connector) source(port string) string {

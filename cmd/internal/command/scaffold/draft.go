@@ -19,7 +19,7 @@ type draft struct {
 }
 
 func (l *Library) newDraft(nodes int) *draft {
-	d := &draft{speller: speller{taken: slices.Clone(takenByNode)}, library: l, nodes: nodes}
+	d := &draft{taken: slices.Clone(takenByNode), library: l, nodes: nodes}
 	d.std("time") // the templates import it
 	return d
 }

@@ -9,7 +9,7 @@ import (
 
 func TestExamine(t *testing.T) {
 	const follower = `entering follower state: follower="Node at a [Follower]" leader-address= leader-id=`
-	read, added := wire.OpKind{Name: "read", Results: wire.Results{OK: 9}}, wire.OpKind{Name: "add", Results: wire.Results{OK: 1}}
+	read, added := wire.OpKind{Name: "read", OK: 9}, wire.OpKind{Name: "add", OK: 1}
 	for _, c := range []struct {
 		packets, log string
 		kinds        []wire.OpKind

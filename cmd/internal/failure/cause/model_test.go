@@ -60,7 +60,7 @@ type model struct {
 
 func harness(bugs ...bug) (repro.Harness, *model) {
 	m := &model{bugs: bugs}
-	return repro.Harness{Runner: m, Description: &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: true}}}, m
+	return repro.Harness{Runner: m, Description: &wire.Description{Record: 1, Scenarios: true}}, m
 }
 
 func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, error) {

@@ -34,9 +34,9 @@ func TestEnough(t *testing.T) {
 }
 
 var (
-	ofBytes   = &wire.Description{Layout: wire.Layout{Record: 1, Most: 40}} // a longest schedule makes no cluster
-	ofCluster = &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: true}}
-	ofNodes   = &wire.Description{Layout: wire.Layout{Record: 1, OfNodes: true}}
+	ofBytes   = &wire.Description{Record: 1, Most: 40} // a longest schedule makes no cluster
+	ofCluster = &wire.Description{Record: 1, Scenarios: true}
+	ofNodes   = &wire.Description{Record: 1, OfNodes: true}
 )
 
 func TestRuns(t *testing.T) {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -116,7 +115,7 @@ func TestJudgeBytes(t *testing.T) {
 			}
 			return outcome(test.mutants)
 		}
-		v, err := m.judge().Decide(t.Context(), Input{Input: repro.Input{Data: []byte(input)}, Key: test.key}, 5)
+		v, err := m.judge().Decide(t.Context(), Input{Data: []byte(input), Key: test.key}, 5)
 		if err != nil || v.Result != test.want || v.Tried != test.tried {
 			t.Errorf("%s: got %+v, %v; want the result %d after %d runs", name, v, err, test.want, test.tried)
 		}
@@ -132,14 +131,14 @@ func TestRecords(t *testing.T) {
 		want     rules.Result
 		runs     int // for two verdicts
 	}{
-		"bytes that fail":    {Record{Input: repro.Input{Data: []byte("x")}, Key: "lost"}, 1, false, rules.Fails, 2},
-		"bytes that pass":    {Record{Input: repro.Input{Data: []byte("x")}}, 0, false, rules.Fixed, 1},
-		"flaky bytes":        {Record{Input: repro.Input{Data: []byte("x")}, Standing: Standing{Unconfirmed: true}}, 100, false, rules.Fails, 101},
-		"fixed flaky bytes":  {Record{Input: repro.Input{Data: []byte("x")}, Standing: Standing{Rate: lab.Rate{Hits: 1, Runs: 20}}}, 0, false, rules.Fixed, 100},
-		"another seed fails": {Record{Input: repro.Input{Data: []byte(text)}, Parsed: parse(text)}, 22, false, rules.Fails, 23},
-		"all seeds pass":     {Record{Input: repro.Input{Data: []byte(text)}, Parsed: parse(text)}, 0, false, rules.Fixed, 22},
-		"a known failure":    {Record{Input: repro.Input{Data: []byte(text)}, Parsed: parse(text)}, 1, true, rules.Known, 2},
-		"a damaged scenario": {Record{Input: repro.Input{Data: []byte(text)}, Malformed: errors.New("1:1: empty scenario")}, 0, false, rules.Inapplicable, 1},
+		"bytes that fail":    {Record{Data: []byte("x"), Key: "lost"}, 1, false, rules.Fails, 2},
+		"bytes that pass":    {Record{Data: []byte("x")}, 0, false, rules.Fixed, 1},
+		"flaky bytes":        {Record{Data: []byte("x"), Unconfirmed: true}, 100, false, rules.Fails, 101},
+		"fixed flaky bytes":  {Record{Data: []byte("x"), Rate: lab.Rate{Hits: 1, Runs: 20}}, 0, false, rules.Fixed, 100},
+		"another seed fails": {Record{Data: []byte(text), Parsed: parse(text)}, 22, false, rules.Fails, 23},
+		"all seeds pass":     {Record{Data: []byte(text), Parsed: parse(text)}, 0, false, rules.Fixed, 22},
+		"a known failure":    {Record{Data: []byte(text), Parsed: parse(text)}, 1, true, rules.Known, 2},
+		"a damaged scenario": {Record{Data: []byte(text), Malformed: errors.New("1:1: empty scenario")}, 0, false, rules.Inapplicable, 1},
 	} {
 		m := new(model)
 		m.bytes = func([]byte) wire.Outcome {

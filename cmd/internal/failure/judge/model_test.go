@@ -6,7 +6,6 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -19,8 +18,8 @@ type model struct {
 }
 
 func (m *model) judge() Judge {
-	d := &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: m.bytes == nil}}
-	return Judge{Harness: repro.Harness{Runner: m, Description: d}}
+	d := &wire.Description{Record: 1, Scenarios: m.bytes == nil}
+	return Judge{Runner: m, Description: d}
 }
 
 func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, error) {

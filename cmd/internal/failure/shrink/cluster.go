@@ -51,7 +51,7 @@ func (l *loop) cluster() error {
 	for recovery := leastRecovery; ; {
 		attempt, abandon := context.WithCancel(searching)
 		l.lab.SetBudget(attempt)
-		k := &clusterShrinker{loop: l, trials: trials{tallies: map[string]*tally{}, patience: 1}, haste: haste{abandon: abandon}}
+		k := &clusterShrinker{loop: l, tallies: map[string]*tally{}, patience: 1, abandon: abandon}
 		l.keep = k.adopt
 		fails := k.search(recovery)
 		stopped := l.lab.Err()

@@ -13,7 +13,7 @@ func TestBriefJitterIsThePartBeforeTheHarm(t *testing.T) {
 	const jitter = "ijongo scenario 1\nat 1s: jitter a to b by 50ms for 4s\n"
 	run := narrow.Result{Played: &wire.Played{Acted: []time.Duration{time.Second, 4 * time.Second}}}
 	for at := time.Second; at <= 3*time.Second; at += 100 * time.Millisecond {
-		run.Calls = append(run.Calls, narrow.Call{Point: wire.Point{Began: at}})
+		run.Calls = append(run.Calls, narrow.Call{Began: at})
 	}
 	for next, want := range map[string]string{
 		"after 3s: jitter b to a by 50ms for 1s": "[at 1s: jitter a to b by 50ms for 501ms]",

@@ -5,12 +5,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/narrow"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func TestStretchedPacketsKeepTheirOrder(t *testing.T) {
-	r := lateRun{original: parse("ijongo scenario 1\nat 1s: jitter a to b by 4s for 4s")}
-	r.Calls = []narrow.Call{{Point: wire.Point{Late: 2 * time.Second}}, {Point: wire.Point{Late: time.Second}}}
+	r := lateRun{original: parse("ijongo scenario 1\nat 1s: jitter a to b by 4s for 4s"),
+		Calls: []narrow.Call{{Late: 2 * time.Second}, {Late: time.Second}}}
 	got := r.stretched().Calls
 	if got[0].Late != 4*time.Second || got[1].Late != 3*time.Second {
 		t.Errorf("got the delays %v and %v, want 4s and 3s", got[0].Late, got[1].Late)

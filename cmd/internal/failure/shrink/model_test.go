@@ -24,7 +24,7 @@ type model struct {
 }
 
 func (m *model) harness() repro.Harness {
-	return repro.Harness{Runner: m, Description: &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: m.bytes == nil}}}
+	return repro.Harness{Runner: m, Description: &wire.Description{Record: 1, Scenarios: m.bytes == nil}}
 }
 
 func (m *model) Run(ctx context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {

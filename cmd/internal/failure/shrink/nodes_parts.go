@@ -24,7 +24,7 @@ type part struct {
 }
 
 func waitPart(d time.Duration) part {
-	return part{Step: scenario.Step{At: d, Relative: true, Action: edit.Wait}, took: d}
+	return part{At: d, Relative: true, Action: edit.Wait, took: d}
 }
 
 // partsOf returns the parts of a scenario, as far as its run got. A trigger that did not come has only let time pass,

@@ -47,7 +47,7 @@ func (b ballot) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.S
 func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
 	input := "ijongo scenario 2\n" + strings.Repeat("after 1s: duplicate a to b\n", 101) +
 		"when role becomes Leader on b, 2nd time: heal\nafter 1s: pause b for 2s\nwhen other: kill it\n"
-	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	d := &wire.Description{OfNodes: true}
 	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: ballot{}, Description: d}, l, parse(input), Goal{})
 	if err != nil || !strings.Contains(string(got.Data), "\n\nwhen role becomes Leader: pause it\n\nfails 100 of 100\n") {
@@ -86,7 +86,7 @@ func (c chaos) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Se
 
 func TestNodesRedrawARunThatNeedsAllItsSteps(t *testing.T) {
 	input := "ijongo scenario 2\n" + strings.Repeat("when elected: kill a\n", 200)
-	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	d := &wire.Description{OfNodes: true}
 	runner := chaos{redrawn: new(int)}
 	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: runner, Description: d}, l, parse(input), Goal{})

@@ -60,7 +60,7 @@ func (h toy) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2
 
 // shrink returns the result for some steps.
 func (h toy) shrink(t *testing.T, steps string, g Goal) *scenario.Scenario {
-	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	d := &wire.Description{OfNodes: true}
 	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 	got, err := Nodes(t.Context(), repro.Harness{Runner: h, Description: d}, l, parse("ijongo scenario 2\n"+steps), g)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 
 // Of returns what the run of a census has done.
 func Of(census wire.Outcome) Run {
-	r := &reader{Run: Run{Traits: map[Trait]Sighting{}}, played: census.Played, first: -1, restarted: map[string]bool{}}
+	r := &reader{Traits: map[Trait]Sighting{}, played: census.Played, first: -1, restarted: map[string]bool{}}
 	if r.played == nil {
 		return r.Run
 	}

@@ -173,8 +173,8 @@ func TestOf(t *testing.T) {
 
 func TestOnePassingRunMakesNoLikeliestCause(t *testing.T) {
 	all := []Shared{
-		{Sighting: Sighting{Trait: Trait{Kind: Stack}}, Failing: 4, OfFailing: 4, OfPassing: 1},
-		{Sighting: Sighting{Trait: Trait{Kind: Site}, At: time.Second}, Failing: 4, OfFailing: 4, OfPassing: 3},
+		{Kind: Stack, Failing: 4, OfFailing: 4, OfPassing: 1},
+		{Kind: Site, At: time.Second, Failing: 4, OfFailing: 4, OfPassing: 3},
 	}
 	if !markLikeliest(all) || !all[1].Likeliest || !markLikeliest(all[:1]) {
 		t.Errorf("got %+v", all)

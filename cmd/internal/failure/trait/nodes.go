@@ -58,7 +58,7 @@ func OfDeeds(p *wire.Played, phases Phases) Run {
 // sightingOf reports false for an edge without a place.
 func sightingOf(d wire.Deed) (s Sighting, ok bool) {
 	if d.Kind == wire.DeedArrival {
-		return Sighting{Trait: Trait{Kind: Arrival, Name: d.Name}, Text: "gets " + d.Name}, true
+		return Sighting{Kind: Arrival, Name: d.Name, Text: "gets " + d.Name}, true
 	}
 	stack := Shorten(d.Stack)
 	if len(stack) == 0 {

@@ -14,7 +14,7 @@ func TestOnlyFaultsAreMovedToStates(t *testing.T) {
 		{At: time.Second + time.Millisecond, Kind: wire.Acted},
 	}})
 	for verb, want := range map[scenario.Verb]int{scenario.Kill: 1, scenario.View: 0} {
-		step := scenario.Step{Action: scenario.Action{Verb: verb, Target: scenario.Machines("a")}}
+		step := scenario.Step{Verb: verb, Target: scenario.Machines("a")}
 		if got := len(l.Anchors(step, 0)); got != want {
 			t.Errorf("%v has %d anchors, want %d", verb, got, want)
 		}

@@ -95,7 +95,7 @@ func (l *Log) Armed(i int) time.Duration {
 
 // TriggerFor returns a trigger that fires at the visit r if it starts to count visits at the time since.
 func (l *Log) TriggerFor(r wire.Record, since time.Duration, anywhere bool) *scenario.Trigger {
-	t := &scenario.Trigger{State: scenario.State{Name: r.Name, Value: r.Text}, Becomes: r.Kind == wire.Changed && r.Text != ""}
+	t := &scenario.Trigger{Name: r.Name, Value: r.Text, Becomes: r.Kind == wire.Changed && r.Text != ""}
 	if r.Kind == wire.Called {
 		t.Kind = scenario.Syscall
 	}

@@ -21,7 +21,7 @@ const (
 func (l *Log) Delays(end time.Duration) (steps []scenario.Step) {
 	add := func(when scenario.Trigger, on scenario.Target) {
 		when.On = on
-		steps = append(steps, scenario.Step{When: &when, Action: scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: raceDelay}})
+		steps = append(steps, scenario.Step{When: &when, Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: raceDelay})
 	}
 	var states []scenario.State
 	for _, a := range l.Around(end+Reaction, max(end-edit.Settle, 0)) {

@@ -58,7 +58,7 @@ func TestBadSettings(t *testing.T) {
 		{Target: "FuzzY"},
 		{Target: "FuzzX", Tags: "a -race"},
 		{Target: "FuzzX", With: []string{"-x"}},
-		{Target: "FuzzX", Setting: folder.Setting{Changed: "--help"}},
+		{Target: "FuzzX", Changed: "--help"},
 	} {
 		if err := mirrorOf(t, reportOf(t, info), nil).Describe(t.Context(), "."); !strings.Contains(fmt.Sprint(err), "campaign.json of shard 1") {
 			t.Errorf("%+v: %v", info, err)

@@ -120,7 +120,7 @@ func Join(ctx context.Context, c Config) (*Shard, error) {
 	}
 	c.Patience, c.Writer = cmp.Or(c.Patience, DefaultPatience), cmp.Or(c.Writer, rand.Text())
 	s := &Shard{
-		Config: c, packs: packs{stored: make(map[string]bool)}, gossip: newGossip(c.ID), doubles: doubles{noticed: make(map[string]bool)},
+		Config: c, stored: make(map[string]bool), gossip: newGossip(c.ID), noticed: make(map[string]bool),
 		reportGap: c.Period, stop: func() {},
 		claims: make(map[string]string), failures: make(map[string]bool),
 	}

@@ -143,7 +143,7 @@ func (x *index) addPackage(p *golist.Package) error {
 			return err
 		}
 		if !slices.Contains(goFiles, name) {
-			x.all = append(x.all, &declaration{path: p.Path(), Function: fingerprint.Function{Sum: fingerprint.Sum(string(text))}})
+			x.all = append(x.all, &declaration{path: p.Path(), Sum: fingerprint.Sum(string(text))})
 		} else if err := x.addGoFile(p, file, text); err != nil {
 			return err
 		}

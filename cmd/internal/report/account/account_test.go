@@ -18,7 +18,7 @@ import (
 func sound() *progress.Progress {
 	return &progress.Progress{
 		Runs: 200, Elapsed: time.Minute, LastFindRun: 90, Bins: 5, Wanted: 6,
-		Workloads: &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Indeterminate: 20}}}},
+		Workloads: &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", OK: 444, Indeterminate: 20}}},
 		Account: &wire.Account{
 			Machines: []string{"a", "b"}, Simulated: time.Hour, LongestOutage: time.Minute, OutageLimit: 2 * time.Minute,
 			Faults: []wire.FaultCount{{Name: "kill", Allowed: true, Injected: 3}, {Name: "wipe"}, {Name: "join", Allowed: true}, {Name: "powercut", Allowed: true, Injected: 9}},
@@ -118,7 +118,7 @@ func TestShortFormFitsOnAScreen(t *testing.T) {
 			t.Errorf("too long: %s", line)
 		}
 	}
-	for _, label := range strings.Fields("runs faults operations errors checks code crosses new timers improve") {
+	for label := range strings.FieldsSeq("runs faults operations errors checks code crosses new timers improve") {
 		if !strings.Contains("\n"+text, "\n  "+label+" ") {
 			t.Errorf("no row %s:\n%s", label, text)
 		}

@@ -285,7 +285,7 @@ func oneCross(a, b int) Data {
 func hostileData() Data {
 	const attack = `</script></style><script>window.hacked=1</script><img src=x onerror=window.hacked=1>"'` + "`" + `${window.hacked=1}{{.}}`
 	axis := cover.Axis{Name: attack, Bins: []string{attack, "plain"}}
-	cross := &cover.Item{Kind: "cross", Package: attack, Group: attack, Name: attack, Key: "1", Expr: attack, Pos: attack + ":1:1", Clauses: ijon.Clauses{Doc: attack, Goal: attack}, Axes: []cover.Axis{axis, axis, axis}}
+	cross := &cover.Item{Kind: "cross", Package: attack, Group: attack, Name: attack, Key: "1", Expr: attack, Pos: attack + ":1:1", Doc: attack, Goal: attack, Axes: []cover.Axis{axis, axis, axis}}
 	trans := &cover.Item{Kind: "trans", Package: attack, Group: attack, Name: "t" + attack, Key: "2", Axes: []cover.Axis{axis, axis}}
 	for n := range 8 {
 		cross.Bins = append(cross.Bins, cover.Bin{Name: attack, At: []int{n / 4, n / 2 % 2, n % 2}, Hits: uint64(n % 3), First: attack, Only: attack})

@@ -43,7 +43,7 @@ func TestUnfinished(t *testing.T) {
 }
 
 func TestEvidenceOfAnotherRunSaysSo(t *testing.T) {
-	suspect := trait.Shared{Sighting: trait.Sighting{Func: "kv.put"}, Failing: 4, OfFailing: 4, Passing: 1, OfPassing: 4}
+	suspect := trait.Shared{Func: "kv.put", Failing: 4, OfFailing: 4, Passing: 1, OfPassing: 4}
 	got := Screen(&explain.Report{Engine: engine.Cluster, Shared: []trait.Shared{suspect}, OtherRun: true, Lives: []life.Life{{Value: "v1"}}, OtherLives: true}, "")
 	if strings.Count(got, "of another failing run") != 2 || !strings.Contains(got, "and 1 of 4 passing runs") {
 		t.Errorf("got\n%s", got)

@@ -26,7 +26,7 @@ func reportOf(text string, n int) *explain.Report {
 	for i := range n {
 		events[i] = life.Event{Machine: "a", Text: text}
 		r.Summary, r.Replay.Files = append(r.Summary, text), append(r.Replay.Files, text)
-		r.Shared = append(r.Shared, trait.Shared{Sighting: trait.Sighting{Machine: "a", Text: text, Func: text, Pos: text}})
+		r.Shared = append(r.Shared, trait.Shared{Machine: "a", Text: text, Func: text, Pos: text})
 		r.Records = append(r.Records, wire.Record{Kind: wire.Violation, Text: text})
 		r.Versions, r.Dependencies = append(r.Versions, explain.Version{Name: text, Version: text}), append(r.Dependencies, explain.Version{Name: text, Version: text})
 	}
@@ -167,7 +167,7 @@ func TestKeyLines(t *testing.T) {
 	}
 	add(wire.Violation, 0, "lost\nmore")
 	r.Records = append(r.Records, wire.Record{At: 304*time.Second + time.Nanosecond, Kind: wire.Printed, Machine: "harness", Text: "lost"})
-	r.Shared = []trait.Shared{{Sighting: trait.Sighting{At: 3001 * time.Millisecond, Machine: "a", Text: "prints torn tail", Printed: "torn tail"}, Likeliest: true}}
+	r.Shared = []trait.Shared{{At: 3001 * time.Millisecond, Machine: "a", Text: "prints torn tail", Printed: "torn tail", Likeliest: true}}
 	r.Lives = []life.Life{{Value: "v1", Events: []life.Event{
 		{At: 3500 * time.Millisecond, Machine: "a", Text: "truncates it", Callers: []wire.Frame{{Func: "kv.open", Pos: "kv/log.go:7"}}, Decisive: true},
 	}}}

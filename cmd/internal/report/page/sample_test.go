@@ -34,8 +34,8 @@ func clusterReport(t *testing.T, operations int) *explain.Report {
 			{Step: 0, With: rate(15), Without: rate(14)}, {Step: 1, With: rate(15), Without: rate(0), Needed: true}, {Step: -1, Setting: s.Set[0], With: rate(15)},
 		}},
 		Shared: []trait.Shared{{
-			Sighting: trait.Sighting{At: 6001 * ms, Machine: "b", Func: "kv.(*Log).open", Pos: "log.go:7", Text: "handles an error", Callers: []wire.Frame{{Func: "kv.Open", Pos: "kv.go:1"}}},
-			Failing:  8, OfFailing: 8, OfPassing: 8, Likeliest: true,
+			At: 6001 * ms, Machine: "b", Func: "kv.(*Log).open", Pos: "log.go:7", Text: "handles an error", Callers: []wire.Frame{{Func: "kv.Open", Pos: "kv.go:1"}},
+			Failing: 8, OfFailing: 8, OfPassing: 8, Likeliest: true,
 		}},
 		Lives: []life.Life{{Value: "v7", Fate: wire.Lost, Conclusion: "The power cut took its last copy.", Events: []life.Event{
 			{At: 3900 * ms, Kind: life.Written, Machine: "b", Text: "writes it to log"}, {Kind: life.Omitted, Text: "(3 events are left out)"},

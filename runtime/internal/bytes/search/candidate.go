@@ -32,7 +32,7 @@ type candidate struct {
 
 // begin makes room for the next input.
 func (c *candidate) begin() {
-	*c = candidate{Attempt: worker.Attempt{Input: c.Input}, first: c.first, news: c.news}
+	*c = candidate{Input: c.Input, first: c.first, news: c.news}
 	for i := range c.news {
 		c.news[i].clear()
 	}
@@ -93,7 +93,7 @@ func (c *candidate) newAt() (list []int) {
 // start.
 func (s *search) entry(c *candidate, input []byte) *entry {
 	return &entry{
-		Parent: mutate.Parent{Data: append([]byte(nil), input...), NewAt: c.newAt(), Operands: compared()},
+		Data: append([]byte(nil), input...), NewAt: c.newAt(), Operands: compared(),
 		number: s.notes.ancestry.current(),
 		base:   c.base,
 		far:    s.seen.edges.far(&c.news[channelEdges]),

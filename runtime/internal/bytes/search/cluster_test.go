@@ -154,16 +154,16 @@ func log2(n, bins int) int { return min(bits.Len(uint(n)), bins-1) }
 
 // clusterSpec is the group of the points. What observes guides nothing.
 func clusterSpec(name string, observe bool) ijon.GroupSpec {
-	spec := ijon.GroupSpec{Name: name, By: "node", Clauses: ijon.Clauses{Observe: observe, Goal: name}}
+	spec := ijon.GroupSpec{Name: name, By: "node", Observe: observe, Goal: name}
 	for _, p := range points {
-		s := ijon.PointSpec{ItemSpec: ijon.ItemSpec{Name: p.name}}
+		s := ijon.PointSpec{Name: p.name}
 		for bin := 0; bin < p.bins; bin++ {
 			s.Bins = append(s.Bins, ijon.Bin{Name: fmt.Sprint(bin)})
 		}
 		spec.Points = append(spec.Points, s)
 	}
 	cross := func(name string, points ...int) {
-		s := ijon.CrossSpec{ItemSpec: ijon.ItemSpec{Name: name}}
+		s := ijon.CrossSpec{Name: name}
 		for _, p := range points {
 			s.Axes = append(s.Axes, ijon.AxisSpec{Point: p})
 		}
@@ -171,9 +171,9 @@ func clusterSpec(name string, observe bool) ijon.GroupSpec {
 	}
 	cross("logs", pLeaders, pLag, pTail, pCut)
 	cross("roles", pRole, pTail, pCut, pRestarts)
-	spec.Trans = []ijon.TransSpec{{ItemSpec: ijon.ItemSpec{Name: "role"}, Point: pRole, All: true}}
+	spec.Trans = []ijon.TransSpec{{Name: "role", Point: pRole, All: true}}
 	spec.Events = []string{"leads", "cut", "follows"}
-	spec.Seqs = []ijon.SeqSpec{{ItemSpec: ijon.ItemSpec{Name: "deposed"}, Steps: []ijon.SeqStep{{Event: 0}, {Event: 1}, {Event: 2}}}}
+	spec.Seqs = []ijon.SeqSpec{{Name: "deposed", Steps: []ijon.SeqStep{{Event: 0}, {Event: 1}, {Event: 2}}}}
 	return spec
 }
 

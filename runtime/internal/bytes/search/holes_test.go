@@ -10,7 +10,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // items are a cross of two points, the transitions of one and a sequence.
@@ -81,7 +80,7 @@ func declaredItems(declared ...ijon.Item) *items {
 	for k := range declared {
 		declared[k].First = first
 		first += len(declared[k].Bins)
-		*n.Source(ijon.FirstItem + ijon.ID(k)) = feedback.Source{Yield: wire.Yield{Verb: declared[k].Kind}}
+		*n.Source(ijon.FirstItem + ijon.ID(k)) = feedback.Source{Verb: declared[k].Kind}
 		g.add(&declared[k])
 	}
 	return g

@@ -4,7 +4,6 @@ package search
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
 // checkEvery is the part of the cost that second runs may have: one in 10. A young
@@ -77,7 +76,7 @@ func (s *search) verify(c *candidate) {
 	if s.pool.roomForCells() {
 		s.CoverUntil(back.events)
 		s.ReportCovered(back.input)
-		kept := &entry{Parent: mutate.Parent{Data: back.input, NewAt: []int{back.events}, Operands: compared()}, number: back.number}
+		kept := &entry{Data: back.input, NewAt: []int{back.events}, Operands: compared(), number: back.number}
 		s.admit(kept, finds{channelArchive: 1}, []string{s.notes.Source(back.id).String()})
 	}
 }

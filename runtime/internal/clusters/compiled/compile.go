@@ -291,7 +291,7 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 // mayName reports whether a value has a part that may be the name of an enum. Looking names up
 // allocates, which the replay of a steered run must not do for the numbers and booleans of a search.
 func mayName(value string) bool {
-	for _, part := range strings.Split(value, ", ") {
+	for part := range strings.SplitSeq(value, ", ") {
 		if _, err := strconv.ParseFloat(part, 64); err != nil && part != "" && part != "true" && part != "false" {
 			return true
 		}

@@ -106,5 +106,5 @@ func (s *drawnCluster) replay(j *compiled.Job) (*os.ProcessState, error) {
 	if !s.cut {
 		return s.whole(j)
 	}
-	return (&prefixRun{Executor: s.Executor, Shortcut: wire.Shortcut{Cut: true}, job: j}).play()
+	return (&prefixRun{Executor: s.Executor, Cut: true, job: j}).play()
 }

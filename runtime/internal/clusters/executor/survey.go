@@ -43,7 +43,7 @@ func (e *editor) placesOf(s *scenario.Scenario, usage *scope.Usage) (passed [][]
 	j := &compiled.Job{Scenario: s.Clone(), Written: true}
 	j.Scenario.Watch, j.Scenario.Views = true, []string{view.None}
 	if len(s.Steps) < scenario.MaxSteps {
-		j.Scenario.Steps = append(j.Scenario.Steps, scenario.Step{At: aftermath, Relative: true, Action: scenario.Action{For: scenario.Open}})
+		j.Scenario.Steps = append(j.Scenario.Steps, scenario.Step{At: aftermath, Relative: true, For: scenario.Open})
 	}
 	if mistake := j.Compile(e.Variants); mistake != nil {
 		return nil, mistake

@@ -199,7 +199,7 @@ func (e *Entry) After(i int) time.Duration {
 // entry ends.
 func (f *Feature) Prefix() *scenario.Scenario {
 	e := f.Entry
-	cue := scenario.Step{Action: scenario.Action{For: scenario.Open}}
+	cue := scenario.Step{For: scenario.Open}
 	if e.Waits {
 		trigger := *f.Trigger
 		cue.When = &trigger

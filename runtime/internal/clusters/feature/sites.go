@@ -111,7 +111,7 @@ func (t *Table) IsPlainSite(trigger *scenario.Trigger) bool {
 
 func (t *Table) siteTrigger(site int, clients bool) *scenario.Trigger {
 	s := &t.Sites[site]
-	trigger := &scenario.Trigger{State: scenario.State{Kind: scenario.Func, Name: s.Func, Value: s.After}, Nth: 1}
+	trigger := &scenario.Trigger{Kind: scenario.Func, Name: s.Func, Value: s.After, Nth: 1}
 	if clients {
 		trigger.On = scenario.Machines(scenario.Clients)
 	}

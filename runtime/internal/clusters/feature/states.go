@@ -57,8 +57,8 @@ func SystemCalls() (all []Topic) {
 		all = append(all, Topic{Name: rareName(call), Weight: 1, RareCall: call})
 	}
 	for _, call := range abi.DiskCalls {
-		t := Topic{Name: monitor.CallersName(call), Weight: callersWeights[call], Most: maxCallers, Callers: call}
-		t.Valued = true
+		t := Topic{Name: monitor.CallersName(call), Weight: callersWeights[call], Most: maxCallers, Callers: call,
+			Valued: true}
 		all = append(all, t)
 	}
 	return all
@@ -120,7 +120,7 @@ func (t *Table) state(topic *Topic, value string, clients bool) *Feature {
 }
 
 func (t *Topic) trigger(value string, clients bool) *scenario.Trigger {
-	trigger := &scenario.Trigger{State: scenario.State{Name: t.Name, Value: value}, Becomes: t.Changes, Nth: 1}
+	trigger := &scenario.Trigger{Name: t.Name, Value: value, Becomes: t.Changes, Nth: 1}
 	if call := t.RareCall + t.Callers; call != "" {
 		trigger.Kind, trigger.Name = scenario.Syscall, call
 	}

@@ -167,10 +167,10 @@ func TestKindsOfSites(t *testing.T) {
 		want Kind
 	}{
 		{want: Unwritten}, // it stands in for an annotation
-		{Site: ijon.Site{Func: "aimed"}, want: Written},
-		{Site: ijon.Site{Kind: ijon.SiteLog}, want: Unwritten},
-		{Site: ijon.Site{Kind: ijon.SiteGap}, want: Gap},
-		{Site: ijon.Site{Kind: ijon.SiteLock}, gap: true, want: Gap},
+		{Func: "aimed", want: Written},
+		{Kind: ijon.SiteLog, want: Unwritten},
+		{Kind: ijon.SiteGap, want: Gap},
+		{Kind: ijon.SiteLock, gap: true, want: Gap},
 		{want: Code},
 	}
 	c := Config{StandIns: 1, Aimed: map[string]bool{"aimed": true}, Symptoms: true, Code: true}

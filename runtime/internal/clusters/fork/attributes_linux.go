@@ -22,7 +22,7 @@ func attributes(file string) (all []attribute, err error) {
 	if err != nil {
 		return nil, pathError("listxattr", file, err)
 	}
-	for _, name := range strings.Split(string(names), "\x00") {
+	for name := range strings.SplitSeq(string(names), "\x00") {
 		if name == "" || strings.HasPrefix(name, "security.") && name != "security.capability" {
 			continue
 		}

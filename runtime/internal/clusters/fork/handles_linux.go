@@ -113,7 +113,7 @@ func inherited(fd int, theirs *syscall.Stat_t) bool {
 // parseFDInfo reads a file of /proc/PID/fdinfo.
 func parseFDInfo(text string, fd int32) (h handle, locks []handle, err error) {
 	h.Kind, h.FD = abi.HandleDescriptor, fd
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		switch f := strings.Fields(line); {
 		case len(f) == 2 && f[0] == "pos:":
 			h.Offset, err = strconv.ParseInt(f[1], 10, 64)
@@ -164,7 +164,7 @@ func (s *Snapshot) readMappings(p *process) error {
 	if err != nil {
 		return err
 	}
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		at := strings.IndexByte(line, '/')
 		if at < 0 {
 			continue

@@ -27,8 +27,8 @@ func repeat(t *testing.T, planned string) scenario.Action {
 	model.Spec.Faults, model.Spec.MostDown, model.Codecs = fault.Kill|fault.Join|fault.Partition|fault.Pause, 1, true
 	step := parse(t, "when often: wait\nwhen often: "+planned).Steps[1]
 	plan := &generate.Plan{
-		Prefix:  parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
-		Profile: generate.Profile{Scenes: scenes(generate.Repeating(step)), Faultless: true},
+		Prefix: parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
+		Scenes: scenes(generate.Repeating(step)), Faultless: true,
 	}
 	return newPlayer(t, model).play(plan).Scenario.Steps[1].Action
 }
@@ -52,7 +52,7 @@ func TestARepeatedStepIsCheckedAgainstTheRun(t *testing.T) {
 }
 
 func TestASceneWithoutStepsEndsTheRun(t *testing.T) {
-	plan := &generate.Plan{Prefix: parse(t, "at 1s: wait"), Profile: generate.Profile{Scenes: scenes(generate.FewRequests)}}
+	plan := &generate.Plan{Prefix: parse(t, "at 1s: wait"), Scenes: scenes(generate.FewRequests)}
 	if steps := newPlayer(t, testcluster.Servers(3, fault.Kill)).play(plan).Scenario.Steps; len(steps) != 1 {
 		t.Errorf("the steps are %v", steps)
 	}

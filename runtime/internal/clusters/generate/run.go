@@ -422,7 +422,7 @@ func (r *run) outcome() Outcome {
 		played.Times = append(played.Times, r.at.Times[i])
 	}
 	o := Outcome{
-		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Settings: r.Settings,
+		Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked(), Settings: r.Settings,
 		Cost: r.cost() + FixedCost, Snapshots: r.at.Saved > 0, Missed: r.missed, Workload: WorkloadOf(r.Spec),
 	}
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine

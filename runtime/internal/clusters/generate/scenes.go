@@ -79,7 +79,7 @@ func (r *run) aimedWindow(pause time.Duration) {
 		return
 	}
 	step, opens := r.last(), r.at.Now
-	step.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Aimed}, On: a.Target, Nth: 1, Until: opens + r.between(longestFault, longestOrdinary)}
+	step.When = &scenario.Trigger{Kind: scenario.Aimed, On: a.Target, Nth: 1, Until: opens + r.between(longestFault, longestOrdinary)}
 	step.At = opens
 	step.Relative = false
 	step.Delay = after

@@ -24,7 +24,7 @@ func planOf(t *testing.T, requests string, views generate.Viewing) *generate.Pla
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &generate.Plan{Profile: generate.Profile{Scenes: scenes(generate.Repeating(s.Steps...)), Views: views, Faultless: true}}
+	return &generate.Plan{Scenes: scenes(generate.Repeating(s.Steps...)), Views: views, Faultless: true}
 }
 
 func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {

@@ -94,5 +94,5 @@ func simpleScene(r *run) {
 
 // SimplePlan returns the plan of a run with requests and no faults.
 func SimplePlan(views Viewing) *Plan {
-	return &Plan{Profile: Profile{Scenes: []Scene{simpleScene}, Requests: true, Long: true, Faultless: true, Views: views}}
+	return &Plan{Scenes: []Scene{simpleScene}, Requests: true, Long: true, Faultless: true, Views: views}
 }

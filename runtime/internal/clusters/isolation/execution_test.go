@@ -165,7 +165,7 @@ func (s shape) history(r *rand.Rand) []Txn {
 	if s.finalRead {
 		lag[len(h)-1] = 0
 	}
-	for _, k := range strings.Split(s.lists+s.registers, "") {
+	for k := range strings.SplitSeq(s.lists+s.registers, "") {
 		order := make([]int, len(h))
 		for t := range order {
 			order[t] = t

@@ -57,7 +57,7 @@ type builder struct {
 
 func (c *checker) graph(kinds relation) *graph {
 	n := node(len(c.history))
-	b := &builder{checker: c, kinds: kinds, graph: graph{txns: n, start: make([]int32, n+1), roots: c.byCall}}
+	b := &builder{checker: c, kinds: kinds, txns: n, start: make([]int32, n+1), roots: c.byCall}
 	b.pass()
 	for v := 1; v < len(b.start); v++ {
 		b.start[v] += b.start[v-1]

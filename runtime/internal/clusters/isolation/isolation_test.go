@@ -17,7 +17,7 @@ func parse(history string) []Txn {
 	var h []Txn
 	for i, line := range strings.Split(history, ";") {
 		txn := Txn{Number: i + 1, Call: -1000, Return: 1000}
-		for _, word := range strings.Fields(line) {
+		for word := range strings.FieldsSeq(line) {
 			switch at := strings.IndexAny(word, "=+:["); {
 			case word == "aborted":
 				txn.Outcome = Aborted

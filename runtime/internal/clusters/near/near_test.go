@@ -40,7 +40,7 @@ func TestAMissingMakerComesFirst(t *testing.T) {
 }
 
 func TestEditsKeepToTheHarness(t *testing.T) {
-	state := &feature.Feature{Kind: feature.Written, Trigger: &scenario.Trigger{State: scenario.State{Name: "sealed"}, Nth: 1}}
+	state := &feature.Feature{Kind: feature.Written, Trigger: &scenario.Trigger{Name: "sealed", Nth: 1}}
 	n := around(t, fault.Kill, Survey{Passed: [][]*feature.Feature{nil, {state}}}, "at 1s: do Create on a", "after 1s: view", "after 1s: kill b for 3s")
 	var all []Edits
 	for i, rng := 0, mutate.NewRNG(1, 0, 0); i < len(n.Edits); i++ {

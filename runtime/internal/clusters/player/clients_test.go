@@ -17,7 +17,7 @@ func TestOnlyLibraries(t *testing.T) {
 		"m/lib.f ...12 m/lib.g":                                             false,
 	} {
 		trace := "goroutine 7 [running]:\n"
-		for _, f := range strings.Fields("~/internal/clusters/player.inLibrary ~.Reach " + functions) {
+		for f := range strings.FieldsSeq("~/internal/clusters/player.inLibrary ~.Reach " + functions) {
 			trace += strings.Replace(f, "~", ownModule, 1) + "()\n\t/src/m/harness.go:1 +0x1\n"
 		}
 		trace += "created by m/harness.FuzzX in goroutine 1\n\t/src/x.go:1 +0x1\n"

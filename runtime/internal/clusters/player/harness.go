@@ -98,7 +98,7 @@ func (h *Harness) untilStuck() time.Duration {
 func New(c *spec.Spec) *Harness {
 	shared, err := share(nil)
 	must(err)
-	h := &Harness{Spec: c, plan: plan{names: c.Roster()}, shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
+	h := &Harness{Spec: c, names: c.Roster(), shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
 	h.block = control.BlockOf(h.head)
 	h.script = &h.block.Script
 	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch, Examines: h.examines()}

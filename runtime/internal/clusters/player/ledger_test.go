@@ -47,7 +47,7 @@ func playLedger(survives ijon.Survival, events string) string {
 		switch m := strings.IndexByte(machines, e[0]); {
 		case m < 0:
 		case e[1] == '?':
-			l.oblige(obligation{obligationKey: obligationKey{by: uint64(e[2] - '0')}, Annotation: a, machine: m, opened: at}, c)
+			l.oblige(obligation{by: uint64(e[2] - '0'), Annotation: a, machine: m, opened: at}, c)
 		default:
 			l.fulfill(obligationKey{by: uint64(e[2] - '0')}, m, at, func() condition { return c })
 		}

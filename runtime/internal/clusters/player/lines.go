@@ -79,7 +79,7 @@ func (h *Harness) checkCrash(m int) {
 		return
 	}
 	if report := logline.Panic(tailOf(outputOf(h.shared, m))); report != "" {
-		for _, line := range strings.Split(report, "\n") {
+		for line := range strings.SplitSeq(report, "\n") {
 			h.checkLine(h.names[m], line, true)
 		}
 	}

@@ -35,7 +35,7 @@ func TestLingersUntil(t *testing.T) {
 		{"a pause", compiled.Injection{Kind: abi.Pause, Traits: fault.Stops}, life{up: true}, 2 * s},
 	} {
 		c.f.From, c.f.At, c.f.Until, c.f.Arg = spec.Only(1), s, 2*s, uint64(time.Minute)
-		h := &Harness{plan: plan{names: spec.Roster{"harness", "a"}, faults: []compiled.Injection{c.f}}, block: new(control.Block)}
+		h := &Harness{names: spec.Roster{"harness", "a"}, faults: []compiled.Injection{c.f}, block: new(control.Block)}
 		h.script, h.lives[1] = &h.block.Script, c.a
 		if got := h.lingersUntil(); got != c.want {
 			t.Errorf("%s: until %v, want %v", c.name, got, c.want)

@@ -23,7 +23,7 @@ func (h *Harness) playTwin(base *baseline, t *view.Moment) {
 	}
 	if t.Writes {
 		for _, w := range repeatAll(h.writes()) {
-			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: view.Difference{Place: w.Text}, By: view.Time})
+			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Place: w.Text, By: view.Time})
 		}
 	} else if base != nil {
 		for _, d := range h.diff(base.of[t.Machine], h.takeView(t.Machine), view.Time) {

@@ -52,7 +52,7 @@ const (
 
 // reportObligation is ijon.World.Monitor in each process of a run.
 func reportObligation(o ijon.Obligation) {
-	r := obligationReport{Visit: abi.Visit{By: o.By}, id: o.ID, key: o.Key}
+	r := obligationReport{By: o.By, id: o.ID, key: o.Key}
 	switch {
 	case o.Verb == ijon.VerbEventually:
 		r.event = opens

@@ -116,7 +116,7 @@ func (r *reporter) point(m int, c abi.Call, site int, counts bool) {
 	if m != x.Machine || number != x.Point || !x.Moves(r.block.Status.Step) {
 		return
 	}
-	s := visitReport{Visit: abi.Visit{Name: pointName}, site: site, asks: true}
+	s := visitReport{Name: pointName, site: site, asks: true}
 	if m == 0 {
 		r.ask(s)
 	} else {

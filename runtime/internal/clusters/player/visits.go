@@ -136,7 +136,7 @@ func (r *reporter) site(site int) {
 		r.block.Monitor.SeeSite(t, site, at, inLibrary)
 	}
 	if t.Name != 0 && (r.block.Script.Steps[at.Step].Sites.Has(site) || !r.plan.Watch.Census && t.Name == monitor.SiteKey(site)) {
-		r.tell(m, visitReport{Visit: abi.Visit{Name: t.Name}, site: 1 + site})
+		r.tell(m, visitReport{Name: t.Name, site: 1 + site})
 	}
 }
 
@@ -198,7 +198,7 @@ func (r *reporter) sample(s ijon.Sample) {
 		return
 	}
 	t := &r.plan.Trigger
-	visitReport{Visit: abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && spec.Set(t.Machines).Has(m)}, bins: s.Bins}.report()
+	visitReport{Group: s.Group, By: s.By, Stops: t.Group == s.Group && spec.Set(t.Machines).Has(m), bins: s.Bins}.report()
 }
 
 // A visitReport is a visit as the harness gets it. The simulator reads only the abi.Visit, and

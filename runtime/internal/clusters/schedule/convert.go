@@ -239,7 +239,7 @@ const (
 
 // window makes a step wait for a rare operation, or for aimed code, while the event lasts.
 func (c *converter) window(s *scenario.Step, e event) {
-	s.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Rare}, On: s.Target, Nth: 1, Until: e.at + e.lasts}
+	s.When = &scenario.Trigger{Kind: scenario.Rare, On: s.Target, Nth: 1, Until: e.at + e.lasts}
 	if c.aimed && (!e.crashesSoon() || ijon.HashUint(c.seed, e.seed)%rareOneIn != 0) {
 		s.When.Kind = scenario.Aimed
 	}

@@ -35,7 +35,7 @@ func TestExceeds(t *testing.T) {
 		var steps []scenario.Step
 		injected := []abi.Fault{{Kind: abi.Reseed, From: clients | a | b | db}}
 		for i, m := range test.faults {
-			steps = append(steps, scenario.Step{Action: scenario.Action{Verb: m.verb}})
+			steps = append(steps, scenario.Step{Verb: m.verb})
 			injected = append(injected, abi.Fault{Kind: fault.Actions[m.verb].Kind, From: m.from, To: m.to, At: m.at, Until: m.until, Step: int64(i)})
 		}
 		if got := c.Exceeds(steps, injected); got != test.want {
@@ -48,8 +48,8 @@ func TestAStartedMachineIsNotDown(t *testing.T) {
 	const a, b = 2, 4
 	c, kill := &Spec{Machines: []string{"a", "b"}, Faults: fault.Kill, MostDown: 1}, fault.Actions[scenario.Kill].Kind
 	for started, want := range map[string]bool{"a": false, "b": true} {
-		crash := scenario.Step{Action: scenario.Action{Verb: scenario.Kill}}
-		steps := []scenario.Step{crash, {Action: scenario.Action{Verb: scenario.Start, Target: scenario.Machines(started)}}, crash}
+		crash := scenario.Step{Verb: scenario.Kill}
+		steps := []scenario.Step{crash, {Verb: scenario.Start, Target: scenario.Machines(started)}, crash}
 		injected := []abi.Fault{{Kind: kill, From: a, At: 1, Until: 99}, {Kind: abi.Reseed, At: 2, Step: 1}, {Kind: kill, From: b, At: 3, Until: 4, Step: 2}}
 		if got := c.Exceeds(steps, injected); got != want {
 			t.Errorf("after a start of %s: got %v", started, got)
@@ -60,7 +60,7 @@ func TestAStartedMachineIsNotDown(t *testing.T) {
 func TestGrace(t *testing.T) {
 	c := &Spec{Machines: []string{"a"}, Faults: fault.Stop, Grace: 20 * time.Second}
 	for within, want := range map[time.Duration]bool{0: true, time.Second: true, c.Grace: false} {
-		if got := c.Exceeds([]scenario.Step{{Action: scenario.Action{Verb: scenario.Stop, By: within}}}, nil); got != want {
+		if got := c.Exceeds([]scenario.Step{{Verb: scenario.Stop, By: within}}, nil); got != want {
 			t.Errorf("a stop within %v exceeds the limits: %v", within, got)
 		}
 	}

@@ -33,7 +33,7 @@ func (s openCases) demand(b *board) float64 {
 
 // changes calls operations with one changed argument each, and leaves what they have done for the checks.
 func changes(*board) *generate.Plan {
-	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.OneByOne}, Requests: true, Faultless: true}}
+	return &generate.Plan{Scenes: []generate.Scene{generate.OneByOne}, Requests: true, Faultless: true}
 }
 
 // gaps delays goroutines between two critical sections, and makes many requests meanwhile.

@@ -18,7 +18,7 @@ var (
 
 // fresh returns the plan of a run on a new cluster. Its scenes are of faults or of requests, as the workload needs.
 func (b *board) fresh(watch generate.Watch, injections int) *generate.Plan {
-	p := &generate.Plan{Profile: generate.Profile{Scenes: faults, Length: []float64{1, 2, 4, 8}[b.RNG.Intn(4)], Watch: watch, Injections: injections}}
+	p := &generate.Plan{Scenes: faults, Length: []float64{1, 2, 4, 8}[b.RNG.Intn(4)], Watch: watch, Injections: injections}
 	if b.needsRequests() {
 		p.Scenes, p.Requests, p.Length = someRequests, true, b.requestLength()
 	}
@@ -62,7 +62,7 @@ func sites(b *board) *generate.Plan { return b.fresh(generate.Sites, 32) }
 
 // outage keeps a server away for longer than its timers, and injects at a rare state that results.
 func outage(b *board) *generate.Plan {
-	return &generate.Plan{Profile: generate.Profile{
+	return &generate.Plan{
 		Scenes: []generate.Scene{generate.Outage}, Length: 4, Long: true, Watch: generate.RareStates, Injections: 1, Quiet: b.RNG.Intn(3) > 0,
-	}}
+	}
 }

@@ -41,7 +41,7 @@ func (s *goalEpisodes) next(b *board) *request {
 		}
 	}
 	goal := goals[turn%len(goals)]
-	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Long: true, Goal: goal, Requests: true, Faultless: true}}
+	p := &generate.Plan{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Long: true, Goal: goal, Requests: true, Faultless: true}
 	if b.RNG.Intn(6) == 0 { // some runs also inject at the rare states
 		p.Watch, p.Injections = generate.RareStates, 2
 	}

@@ -46,7 +46,7 @@ func (s rareFeatures) next(b *board) *request {
 
 // planFrom returns a plan that plays the whole scenario of a feature.
 func planFrom(f *feature.Feature) *generate.Plan {
-	return &generate.Plan{Prefix: f.Prefix(), Unplayed: f.Entry.Unplayed, Profile: generate.Profile{Related: true}}
+	return &generate.Plan{Prefix: f.Prefix(), Unplayed: f.Entry.Unplayed, Related: true}
 }
 
 // inject tries the next fault or call at the state f, and goes on at the rare states that follow. Replaying the way to

@@ -68,7 +68,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 	}
 	blind := c.Mode == wire.SteerOff
 	c.Features.Blind = blind
-	s := &Search{cluster: cluster, board: board{Config: c, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}}
+	s := &Search{cluster: cluster, Config: c, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
 	s.generator = generate.New(generate.Config{
 		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
 		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,

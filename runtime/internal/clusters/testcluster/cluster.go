@@ -94,10 +94,10 @@ func (c *Cluster) Features() feature.Config {
 	for _, name := range []string{"often", "seldom", "retries", "exported"} {
 		f.Topics = append(f.Topics, feature.Topic{Name: name, Weight: 1, Written: true})
 	}
-	f.Topics = append(f.Topics, feature.Topic{Name: "step", Weight: 1, Written: true, Ranked: true, Topic: monitor.Topic{Valued: true}})
+	f.Topics = append(f.Topics, feature.Topic{Name: "step", Weight: 1, Written: true, Ranked: true, Valued: true})
 	for i := 0; c.Staged && i <= len(c.Secret); i++ {
 		f.Topics = append(f.Topics, feature.Topic{
-			Name: stageName(1 + i), Weight: 1, Written: true, Topic: monitor.Topic{Spans: true},
+			Name: stageName(1 + i), Weight: 1, Written: true, Spans: true,
 			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret),
 		})
 	}

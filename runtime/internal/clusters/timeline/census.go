@@ -110,8 +110,8 @@ func (c *census) shown(f crash.Frame) string {
 		return file + f.Pos[colon:]
 	}
 	const cache = "/pkg/mod/"
-	if i := strings.LastIndex(f.Pos, cache); i >= 0 {
-		return f.Pos[i+len(cache):]
+	if _, inModule, ok := strings.CutLast(f.Pos, cache); ok {
+		return inModule
 	}
 	return f.Pos
 }

@@ -93,7 +93,7 @@ func (t *traffic) records() (records []wire.Record) {
 
 // decoderFor returns the decoder of a datagram, or of the direction of a stream.
 func (t *traffic) decoderFor(p packet) *decoder {
-	d := &decoder{Segment: spec.Segment{From: t.names[p.from], To: t.names[p.to]}}
+	d := &decoder{From: t.names[p.from], To: t.names[p.to]}
 	for _, known := range t.protocols {
 		to, from := p.toPort == known.Port, p.fromPort == known.Port
 		if first, ok := t.opened[p.stream]; ok && first.toPort == known.Port {

@@ -12,7 +12,7 @@ import (
 
 func TestOnlyTheHarnessStartsForANode(t *testing.T) {
 	defer Exclude()()
-	p := &Place{Cause: draw.Cause{Pos: "timer"}}
+	p := &Place{Pos: "timer"}
 	var other sync.WaitGroup
 	other.Go(p.Starts)
 	other.Wait()

@@ -70,7 +70,7 @@ func TestRules(t *testing.T) {
 // fill gives each pointer a value, and each list an element.
 func fill(v reflect.Value) {
 	switch v.Kind() {
-	case reflect.Ptr:
+	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
 		fill(v.Elem())
 	case reflect.Slice:

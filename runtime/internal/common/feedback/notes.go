@@ -55,7 +55,7 @@ func (n *Notes) load() {
 		}
 	}
 	for _, i := range ijon.Items()[len(n.sources)-int(ijon.FirstItem):] {
-		n.sources = append(n.sources, Source{Yield: wire.Yield{Verb: i.Kind, Name: i.Title(), Expr: i.Expr, Pos: i.Pos, Observe: n.observes(i.Clauses)}})
+		n.sources = append(n.sources, Source{Verb: i.Kind, Name: i.Title(), Expr: i.Expr, Pos: i.Pos, Observe: n.observes(i.Clauses)})
 	}
 }
 

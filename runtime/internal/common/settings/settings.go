@@ -11,7 +11,7 @@ import (
 
 // Parse reads lines of NAME=VALUE, as the command writes them to the variable wire.EnvSet.
 func Parse(text string) (all scenario.Choices) {
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if name, value, ok := strings.Cut(line, "="); ok && name != "" {
 			all = append(all, scenario.Choice{Name: name, Value: value})
 		}

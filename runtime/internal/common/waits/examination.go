@@ -73,7 +73,7 @@ func Read(texts ...string) *Examination {
 
 func (e *Examination) read(text string, base int) {
 	w := new(Wait)
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if line == "" { // the stacks follow
 			break
 		}

@@ -46,7 +46,7 @@ func (p *Plan) addCue(event int, s Step, setup *Setup) {
 		p.Parts[len(p.Parts)-1].Waits = last.At
 		return
 	}
-	written := scenario.Step{Action: scenario.Action{Verb: scenario.Wait, For: scenario.Open}}
+	written := scenario.Step{Verb: scenario.Wait, For: scenario.Open}
 	if s.Verb == When {
 		written.When = s.trigger(setup)
 	} else {

@@ -41,7 +41,7 @@ func (w *World) remember(message any, sender int, wasSent, isTrue bool) (kind st
 		w.senderUse |= ijon.IgnoresSender
 	}
 	content, isDecoded := w.contentOf(message)
-	k := Known{Earlier: tamper.Earlier{Content: content, IsTrue: isTrue}, Sender: w.spec.Identity(sender), WasSent: wasSent, message: message}
+	k := Known{Content: content, IsTrue: isTrue, Sender: w.spec.Identity(sender), WasSent: wasSent, message: message}
 	if isDecoded {
 		k.Kind = w.kinds.ofContent(content)
 	} else {

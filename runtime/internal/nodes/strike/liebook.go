@@ -94,7 +94,7 @@ func (s *Search) learnFields(spec *environment.Spec) {
 		learned[origin{k.Kind, k.Sender}]++
 		b.samples[k.Kind]++
 		for _, verb := range []course.Verb{course.Withhold, course.Replay, course.Forward, course.Impersonate} {
-			b.add(lieKey{Edit: tamper.Edit{Verb: verb}, kind: k.Kind}, nil)
+			b.add(lieKey{Verb: verb, kind: k.Kind}, nil)
 		}
 		if k.Content != nil {
 			catalog.Learn(spec.Sealed, k.Kind, k.Content, k.Sender, b.runs)
@@ -103,7 +103,7 @@ func (s *Search) learnFields(spec *environment.Spec) {
 	if len(learned) == 0 {
 		return
 	}
-	b.add(lieKey{Edit: tamper.Edit{Verb: course.Withhold}}, nil) // withhold everything
+	b.add(lieKey{Verb: course.Withhold}, nil) // withhold everything
 	for _, f := range catalog.Fields {
 		for _, edit := range f.Edits {
 			b.add(lieKey{edit, f.Kind, f.Path}, f)

@@ -229,7 +229,7 @@ var results = map[wire.Result]string{
 func (t *trail) addOperations() {
 	v := t.value
 	add := func(at time.Duration, kind Kind, text string) {
-		t.events = append(t.events, event{Event: Event{At: at, Kind: kind, Machine: clients, Text: text}})
+		t.events = append(t.events, event{At: at, Kind: kind, Machine: clients, Text: text})
 	}
 	if v.Write != "" {
 		add(v.Began, Invoked, v.Write+" begins")

@@ -48,7 +48,7 @@ func (f *Fleet) Start(ctx context.Context, i int) (n *Node, err error) {
 	n = &Node{Has: make(map[string]bool)}
 	f.starts++
 	c := shard.Config{
-		Bucket: &f.Store, ID: shard.ID{Index: i, Count: f.count}, Target: Target, Job: "night1", Limited: true,
+		Bucket: &f.Store, Index: i, Count: f.count, Target: Target, Job: "night1", Limited: true,
 		Workers: 1, Period: shard.DefaultPeriod, Limit: shard.DefaultLimit, Corpus: n,
 		Writer: fmt.Sprintf("%026d", f.starts), // as long as a random one
 		Notify: func(e shard.Event) { n.Events = append(n.Events, e) },
