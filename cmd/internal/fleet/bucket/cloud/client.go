@@ -9,11 +9,13 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/smithy-go/logging"
 )
 
 // newClient returns a client with the settings of the environment and of AWS's configuration files, and those of p.
 func newClient(ctx context.Context, p *parameters) (*s3.Client, error) {
-	cfg, err := config.LoadDefaultConfig(ctx, config.WithRegion(p.region)) // an empty region is ignored
+	// An empty region is ignored. The SDK would log a failed refresh of credentials, with whatever secret the error has.
+	cfg, err := config.LoadDefaultConfig(ctx, config.WithRegion(p.region), config.WithLogger(logging.Nop{}))
 	if err != nil {
 		return nil, fmt.Errorf("%w (check the AWS_ variables and ~/.aws/config)", err)
 	}

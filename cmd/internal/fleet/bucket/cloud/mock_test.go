@@ -93,7 +93,8 @@ func (m *mockAWS) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusForbidden)
 		io.WriteString(w, "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>")
 	case strings.HasSuffix(r.Form.Get("RoleArn"), "/vanishing") && m.hasIssued.Swap(true):
-		w.WriteHeader(http.StatusNotFound)
+		w.WriteHeader(http.StatusNotFound) // without such a code, the SDK would keep the old credentials
+		io.WriteString(w, "<ErrorResponse><Error><Code>InvalidIdentityToken</Code></Error></ErrorResponse>")
 	case strings.HasSuffix(r.Form.Get("RoleArn"), "/vanishing"): // its credentials expire at once
 		fmt.Fprintf(w, strings.Replace(roleResponse, "2200", "2000", 1), r.Form.Get("Action"))
 	case r.Form.Has("list-type"):
