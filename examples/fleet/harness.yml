@@ -32,7 +32,7 @@ jobs:
           persist-credentials: false
       - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
         run: |
-          awk -F. -v latest=26000 '
+          awk -F. -v latest=27000 '
             /^(go |toolchain go)1\./ { v = $2*1000 + $3; if (v > latest) latest = v }
             /^toolchain go1\.[0-9]+\./ { exact[v] = "." ($3+0) } # a replay repeats exactly with this patch release
             END { print "1." int(latest/1000) exact[latest] }' \
@@ -58,7 +58,7 @@ jobs:
           persist-credentials: false
       - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
         run: |
-          awk -F. -v latest=26000 '
+          awk -F. -v latest=27000 '
             /^(go |toolchain go)1\./ { v = $2*1000 + $3; if (v > latest) latest = v }
             /^toolchain go1\.[0-9]+\./ { exact[v] = "." ($3+0) } # a replay repeats exactly with this patch release
             END { print "1." int(latest/1000) exact[latest] }' \

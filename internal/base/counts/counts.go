@@ -45,7 +45,7 @@ func add(sum, more reflect.Value) {
 		if sum.IsZero() {
 			sum.Set(more)
 		}
-	case reflect.Ptr:
+	case reflect.Pointer:
 		if sum.IsNil() && !more.IsNil() {
 			sum.Set(reflect.New(sum.Type().Elem()))
 		}
