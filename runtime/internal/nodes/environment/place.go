@@ -131,12 +131,12 @@ func (p *Process) mayStopAt(at *Place) {
 	w := p.machine.w
 	w.HasAccesses = w.HasAccesses || at.IsAccess
 	p.pass(at)
+	at.visits++
 	w.Ledger.notePlace(at)
 	if at.IsAccess && !w.pace.Everywhere {
 		return
 	}
 	// The choice depends on the visits of this place alone, so that an edit elsewhere leaves it as it is.
-	at.visits++
 	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) && !slices.Contains(w.Experiment.Unpreempted, at.function) {
 		w.notePreempted(p.ID(), at)
 		if at.IsAccess && w.Scheduler.OthersCanRun() { // at locks and channels, that is too common to show
