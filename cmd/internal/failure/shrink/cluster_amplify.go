@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -32,7 +33,12 @@ func (k *clusterShrinker) atNearStates(w witness, i int) (all []*scenario.Scenar
 		return nil
 	}
 	l := k.visits()
-	for _, a := range l.Anchors(s, i) {
+	anchors := l.Anchors(s, i)
+	if acts, acted := l.Acted[i]; acted && s.IsCrash() && !s.IsWindow() {
+		// A trigger at a visit in the very instant of the crash acts a little later, which may do as well.
+		anchors = append(anchors, ordered.Head(l.Around(acts, acts+visit.Reaction/2), 1)...)
+	}
+	for _, a := range anchors {
 		if a.Acts-a.At <= within && (a.Coincidence < 10*visit.Significant && !l.Astray || s.IsWindow()) {
 			all = append(all, l.Anchored(w.Scenario, i, a, true), l.Anchored(w.Scenario, i, a, false))
 		}
