@@ -41,6 +41,32 @@ func searchOccasions[N Node[M], M any](t *testing.T, describe func(*Cluster[N, M
 	return "", applied
 }
 
+// Hangups must stay a minority of the runs that count, also if many runs give up.
+func TestShareOfExcusedRuns(t *testing.T) {
+	w := newWorld(t, describerOf(func(c *talkers) {
+		givesUp := c.ChooseInt("luck", 0, 1, 2, 3) > 0
+		c.Start = func(env *Env[any]) *talker { return &talker{Env: env} }
+		c.Op("use", func(n *talker, r Request) {
+			if givesUp && !n.Mild() {
+				n.GaveUp(io.EOF)
+			}
+			n.Answer(r.ID, 0)
+		})
+		c.Op("close", func(n *talker, _ Request) { n.Excuse("it is closed") }, AtMost(1))
+	}))
+	search := strike.New(w, wire.Config{Seed: 1, Steer: wire.SteerOn})
+	reasons := map[string]int{}
+	for range 400 {
+		if v, err := search.Run(); v != nil || err != nil {
+			t.Fatal(v, err)
+		}
+		reasons[w.Tally.Waived]++
+	}
+	if closed := reasons["it is closed"]; closed == 0 || 2*closed > reasons[""] || reasons[wire.GaveUp] < closed {
+		t.Errorf("runs by their excuse: %v", reasons)
+	}
+}
+
 // testTwins checks that a search finds a bug, and that without the bug the check applies and holds.
 func testTwins[N Node[M], M any](t *testing.T, describe func(hasBug bool) func(*Cluster[N, M]), want string) {
 	t.Helper()

@@ -48,7 +48,10 @@ func TestDoubts(t *testing.T) {
 	}
 	unfinished := verdict.Gaps{Silent: 4, Unfinished: 4, Idle: 2}
 	excused := withAccount(wire.Account{Nodes: new(wire.NodesAccount)})
-	excused.Gaps, excused.Workloads = unfinished, &wire.Workloads{Allowed: []wire.Note{{Key: "the recovery, because a had closed", Runs: 4}}}
+	excused.Gaps, excused.Workloads = unfinished, &wire.Workloads{Allowed: []wire.Note{
+		{Key: "the recovery, because a had closed", Runs: 4},
+		{Key: wire.ExcusedRecovery + wire.GaveUp, Runs: 5}, // these have done no work, so they are not the reason
+	}}
 	for _, test := range []struct {
 		name     string
 		p        Progress
