@@ -35,8 +35,9 @@ func (k *clusterShrinker) atNearStates(w witness, i int) (all []*scenario.Scenar
 	l := k.visits()
 	anchors := l.Anchors(s, i)
 	if acts, acted := l.Acted[i]; acted && s.IsCrash() && !s.IsWindow() {
-		// A trigger at a visit in the very instant of the crash acts a little later, which may do as well.
-		anchors = append(anchors, ordered.Head(l.Around(acts, acts+visit.Reaction/2), 1)...)
+		// A trigger at a rare state in the very instant of the crash acts a little later, which may do as well.
+		isRare := func(a visit.Anchor) bool { return a.Machine == l.Victim(s, acts) && a.Coincidence < visit.Significant }
+		anchors = append(anchors, ordered.Filter(l.Around(acts, acts+visit.Reaction/2), isRare)...)
 	}
 	for _, a := range anchors {
 		if a.Acts-a.At <= within && (a.Coincidence < 10*visit.Significant && !l.Astray || s.IsWindow()) {
