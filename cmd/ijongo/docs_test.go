@@ -67,7 +67,7 @@ func TestGuideToSuspicions_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	t.Parallel()
 	edits := []string{
-		"-execs 300", "-execs 300 -workers 1 -seed 1",
+		"-execs 1000", "-execs 1000 -workers 1 -seed 1",
 		"never' .", "never' -execs 100000 -workers 1 -seed 1 -shrink 5s .",
 	}
 	walk{page: "guides/suspicions.md", commands: 5, setup: cloneOf("etcd-raft"), edits: edits, matches: resembles}.run(t)
