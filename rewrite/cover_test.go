@@ -2,6 +2,8 @@ package rewrite
 
 import (
 	"context"
+	"go/parser"
+	"go/token"
 	"os"
 	"path/filepath"
 	"strings"
@@ -120,6 +122,30 @@ func countAt(blocks []cover.ProfileBlock, line, col int) int {
 	return count
 }
 
+// withLineDirectives gives blocks the positions that the line directives of their file say, which cmd/cover ignores.
+func withLineDirectives(t *testing.T, name string, blocks []cover.ProfileBlock) []cover.ProfileBlock {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fset := token.NewFileSet()
+	tree, err := parser.ParseFile(fset, name, text, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := fset.File(tree.Package)
+	adjust := func(line, col *int) {
+		p := file.Position(file.LineStart(*line) + token.Pos(*col-1))
+		*line, *col = p.Line, p.Column
+	}
+	for i := range blocks {
+		adjust(&blocks[i].StartLine, &blocks[i].StartCol)
+		adjust(&blocks[i].EndLine, &blocks[i].EndCol)
+	}
+	return blocks
+}
+
 func profile(t *testing.T, dir string) []cover.ProfileBlock {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "profile")
@@ -131,7 +157,7 @@ func profile(t *testing.T, dir string) []cover.ProfileBlock {
 	}
 	for _, p := range profiles {
 		if strings.HasSuffix(p.FileName, "/p.go") {
-			return p.Blocks
+			return withLineDirectives(t, filepath.Join(dir, "p.go"), p.Blocks)
 		}
 	}
 	t.Fatal("no profile of p.go")
