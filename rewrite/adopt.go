@@ -37,6 +37,7 @@ type adoption struct {
 // a package that have the same origin, verb and name are one. One without a verb has no ID.
 func (prog *program) adopt(f *file, a adoption) (id string, ok bool) {
 	a.Package, a.Key = f.pkg.PkgPath, fmt.Sprintf("%s:%s %s %s", f.pkg.PkgPath, a.From, a.Verb, a.Name)
+	prog.couple(f.pkg)
 	all := prog.annotations
 	n, known := all.ids[a.Key]
 	switch r := f.regionAt(a.pos.Offset); {

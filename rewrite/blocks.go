@@ -55,6 +55,7 @@ func (prog *program) planBlocks(files []changedFile) error {
 // package derives from it.
 func (prog *program) planUses(declaring *file, name *ast.Ident) error {
 	block, own := changedBlock{name.Pos(), declaring.pkg.Name + "." + name.Name}, declaring.pkg
+	prog.coupleUsers(own, prog.pkgs)
 	names := map[string]bool{name.Name: true}
 	isUseIn := func(p *pkg) func(*ast.Ident) bool {
 		return func(id *ast.Ident) bool {

@@ -63,7 +63,7 @@ func (prog *program) planCauses(p *pkg, d *determine.Package) {
 				if what == "" {
 					return true
 				}
-				prog.causes = append(prog.causes, Cause{Pos: d.At(n.Pos()), Func: annot.FuncName(fn), What: what, Kind: kind, Remedy: remedy})
+				p.part.Causes = append(p.part.Causes, Cause{Pos: d.At(n.Pos()), Func: annot.FuncName(fn), What: what, Kind: kind, Remedy: remedy})
 				if len(prog.harness) == 0 { // in a cluster, the simulator makes them deterministic
 					d.Mark(f.forDeterminism(), n, parents)
 				}

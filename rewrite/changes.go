@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -14,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // maxOperands bounds the cases of a place: with 6 there are at most 64.
@@ -38,6 +40,7 @@ type changedFile struct {
 // The second one says that old and new code differ, if the old condition only reads. A harness of nodes gets
 // a namedPlace instead of the first.
 func (prog *program) planChanges() error {
+	prog.couple(ordered.Filter(prog.pkgs, func(p *pkg) bool { return slices.ContainsFunc(p.GoFiles, prog.cfg.Before.Has) })...)
 	var all []changedFile
 	for _, f := range filesOf(prog.pkgs) {
 		if prog.cfg.Before.Has(f.name) && prog.takesProbes(f) {
@@ -80,8 +83,11 @@ func (prog *program) findAim(name string) (aim changedFile, err error) {
 	if !prog.links(path) {
 		return aim, errors.New(prog.notImported(token.Position{}, "package "+path).Text())
 	}
+	prog.couple(p)
 	f, fn := p.function(function)
 	switch {
+	case p.isRestored: // the plan will be made again
+		return changedFile{File: new(change.File)}, nil
 	case fn == nil:
 		return aim, errors.New(p.stale(token.Position{}, function).Text())
 	case len(fn.Body.List) == 0 || f.skipped != "" || f.cgo != nil || f.excluded(fn.Pos()):

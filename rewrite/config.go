@@ -102,13 +102,22 @@ type Config struct {
 
 	Logf func(format string, args ...any) // progress; may be nil
 
+	Cache Cache // only for a plan that is written
+
+	planning
+}
+
+// planning is what the plans of one configuration hand on to each other.
+type planning struct {
 	expanded string // the base name of the file that Expand has been given
 
 	// guessedIn has the packages that take suggestions without being instrumented. That would give them
 	// further sites, and so change the runs of stored scenarios.
 	guessedIn []string
 
-	lookedBeyond bool // a plan has read packages that the patterns do not import
+	lookedBeyond   bool            // a plan has read packages that the patterns do not import
+	hasSuggestions bool            // a plan has had them among its sidecars
+	coupled        map[string]bool // by ID; see [program.couple]
 
 	loaded  *Loaded  // or nil
 	checked *checked // or nil

@@ -50,9 +50,7 @@ type constDecl struct {
 }
 
 func (prog *program) hasConstLines() bool {
-	return slices.ContainsFunc(prog.sidecars, func(s *sidecar) bool {
-		return slices.ContainsFunc(s.Packages, func(p *annot.SidecarPackage) bool { return len(p.Consts) > 0 })
-	})
+	return slices.ContainsFunc(prog.sidecarPackages(), func(sp *annot.SidecarPackage) bool { return len(sp.Consts) > 0 })
 }
 
 // changeConstants applies the const lines to packages that have their types, and checks the packages again. So all

@@ -36,9 +36,12 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests)
+	all := prog.all()
 	for _, q := range all {
-		q.declareCounters()
+		if !q.isRestored {
+			q.declareCounters()
+			q.part.Files, q.part.Tables = prog.filesToPut(q), q.Tables()
+		}
 	}
 	prog.copy.Portable = prog.cfg.Portable
 	prog.copy.ForUser = prog.cfg.ForUser
@@ -106,12 +109,23 @@ func (prog *program) runtime() (list []module.Source, err error) {
 
 // putPackage puts edited and added files of a package in place.
 func (prog *program) putPackage(p *pkg) {
-	for _, f := range p.edited() {
-		if prog.isEdited(f) {
-			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(p.mod, f.name, f.header, f.Bytes(f.tok)))
+	for _, f := range p.part.Files {
+		if f.IsAdded {
+			prog.copy.Add(p.inCopy(f.Name), f.Data)
+		} else {
+			prog.copy.Edit(p.inCopy(f.Name), f.Data)
 		}
 	}
-	add := func(name string, data []byte) { prog.copy.Add(p.inCopy(name), data) }
+}
+
+// filesToPut returns [part.Files].
+func (prog *program) filesToPut(p *pkg) (files []partFile) {
+	for _, f := range p.edited() {
+		if prog.isEdited(f) {
+			files = append(files, partFile{Name: filepath.Base(f.name), Data: prog.copied(p.mod, f.name, f.header, f.Bytes(f.tok))})
+		}
+	}
+	add := func(name string, data []byte) { files = append(files, partFile{Name: name, Data: data, IsAdded: true}) }
 	if glue := prog.glueFile(p); glue != nil {
 		add(p.addedOnce("rt"), glue)
 	}
@@ -124,6 +138,7 @@ func (prog *program) putPackage(p *pkg) {
 	for _, a := range p.adds {
 		add(p.addName(a), prog.copied(prog.Main, a.line.Path(), "", a.src))
 	}
+	return files
 }
 
 var bom = []byte("\xEF\xBB\xBF")
@@ -168,7 +183,7 @@ func (prog *program) manifest() *Manifest {
 		Packages:    []string{},
 		Counters:    append([]*cover.Edge{}, prog.counters...),
 		Annotations: []Annotation{},
-		Groups:      []covergroup.Info{},
+		Groups:      prog.groupInfos(),
 		Skipped:     append([]Skipped{}, prog.skipped...),
 		Suspicions:  prog.suspicions.compiled,
 		Mutants:     prog.mutants,
@@ -186,9 +201,6 @@ func (prog *program) manifest() *Manifest {
 	for _, a := range prog.annotations.list {
 		m.Annotations = append(m.Annotations, a.Annotation)
 	}
-	for _, g := range prog.groups.Sampled {
-		m.Groups = append(m.Groups, g.Info(prog.Program))
-	}
 	if prog.cfg.Hook {
 		m.Causes = prog.causes
 	}
@@ -196,6 +208,14 @@ func (prog *program) manifest() *Manifest {
 	m.Warnings = append(annot.Errors{}, prog.faults...)
 	m.Dictionary = prog.words.Escaped()
 	return m
+}
+
+func (prog *program) groupInfos() []covergroup.Info {
+	infos := append([]covergroup.Info{}, prog.restoredGroups...)
+	for _, g := range prog.groups.Sampled {
+		infos = append(infos, g.Info(prog.Program))
+	}
+	return infos
 }
 
 // encode is the manifest as it is written: warnings name files as the rest of

@@ -14,6 +14,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
+// counterSeries names the counters of a package in its tables. Their numbers are consecutive.
+const counterSeries = "counters"
+
 // planCounters plans the counters of a file, if it is to have some.
 func (prog *program) planCounters(f *file) {
 	switch {
@@ -70,10 +73,12 @@ func (prog *program) planOperands(f *file, name string, d ast.Decl) {
 func (prog *program) count(f *file, name string, kind edge.Kind, fn string, pos token.Pos) int {
 	p := f.tok.PositionFor(pos, false)
 	at := name + ":" + strconv.Itoa(p.Line) + ":" + strconv.Itoa(p.Column)
-	prog.counters = append(prog.counters, &cover.Edge{Package: f.pkg.PkgPath, Func: fn, Kind: string(kind), Pos: at})
-	if f.pkg.counters++; f.pkg.counters == 1 {
-		f.pkg.firstCounter = len(prog.counters) - 1
+	e, own := &cover.Edge{Package: f.pkg.PkgPath, Func: fn, Kind: string(kind), Pos: at}, f.pkg.part
+	if len(own.Counters) == 0 {
+		own.FirstCounter = len(prog.counters)
 	}
+	own.Counters = append(own.Counters, e)
+	prog.counters = append(prog.counters, e)
 	return len(prog.counters) - 1
 }
 
@@ -82,7 +87,7 @@ func (prog *program) count(f *file, name string, kind edge.Kind, fn string, pos 
 func (prog *program) increment(p *pkg, id int) string {
 	if prog.cfg.knowsBinaries() && p.ForTest == "" {
 		p.pointsAtCounters = true
-		return p.Prefix + "cs[" + strconv.Itoa(id-p.firstCounter) + "]++"
+		return p.Prefix + "cs[" + strconv.Itoa(id-p.part.FirstCounter) + "]++"
 	}
 	return p.Use("c") + "[" + strconv.Itoa(ijon.CovBase) + "+" + strconv.Itoa(id) + "]++"
 }
@@ -91,6 +96,6 @@ func (prog *program) increment(p *pkg, id int) string {
 func (p *pkg) declareCounters() {
 	if p.pointsAtCounters {
 		p.Declare(fmt.Sprintf("var ijongo_cs = (*[%d]ijongo_rt.Counter)(ijongo_unsafe.Pointer(&ijongo_rt.Cov[%d+%s]))",
-			p.counters, ijon.CovBase, strings.Replace(p.Int("counters", p.firstCounter), p.Prefix, "ijongo_", 1)))
+			len(p.part.Counters), ijon.CovBase, strings.Replace(p.Int(counterSeries, p.part.FirstCounter), p.Prefix, "ijongo_", 1)))
 	}
 }

@@ -87,24 +87,22 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 // applyDeterministicLines lets the sidecars override the default.
 func (prog *program) applyDeterministicLines() {
 	earlier := map[string]*annot.Deterministic{}
-	for _, s := range prog.sidecars {
-		for _, sp := range s.Packages {
-			line := sp.Deterministic
-			if line == nil {
-				continue
-			}
-			other := earlier[sp.Path]
-			switch {
-			case prog.determinism.imported[sp.Path] == nil:
-				prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "name an imported package outside the standard library",
-					"package %s is not among the packages that can be rewritten", sp.Path))
-			case other != nil && other.On != line.On:
-				prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "leave one line out",
-					"%s says the opposite", prog.At(other.Pos)))
-			default:
-				earlier[sp.Path] = line
-				prog.determinism.on[sp.Path] = line.On
-			}
+	for _, sp := range prog.sidecarPackages() {
+		line := sp.Deterministic
+		if line == nil {
+			continue
+		}
+		other := earlier[sp.Path]
+		switch {
+		case prog.determinism.imported[sp.Path] == nil:
+			prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "name an imported package outside the standard library",
+				"package %s is not among the packages that can be rewritten", sp.Path))
+		case other != nil && other.On != line.On:
+			prog.faults = append(prog.faults, annot.ErrorAt(line.Pos, "leave one line out",
+				"%s says the opposite", prog.At(other.Pos)))
+		default:
+			earlier[sp.Path] = line
+			prog.determinism.on[sp.Path] = line.On
 		}
 	}
 }
@@ -226,10 +224,8 @@ func (d *determinism) drawsRandom(p *packages.Package) bool {
 // planDeterminism edits the chosen packages. In a harness's other instrumented packages, it only marks the code by
 // which two runs of one input may differ. It has to come after all other edits.
 func (prog *program) planDeterminism() {
-	all := slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests)
 	editors := map[*pkg]*determine.Package{}
-	code := determine.NewCode(prog.determinism.isUtility)
-	for _, p := range all {
+	for _, p := range prog.all() {
 		d := &determine.Package{
 			Types: p.Types, Info: p.TypesInfo, Prefix: p.Prefix, Stem: "place",
 			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
@@ -241,14 +237,11 @@ func (prog *program) planDeterminism() {
 			d.Stem = "testplace"
 		}
 		editors[p] = d
-		for _, f := range p.files {
-			if prog.determinism.ofNodes && f.cgo == nil {
-				code.Add(d, f.ast, f.isOfHarness())
-			}
-		}
 	}
-	code.Analyze()
-	for _, p := range all {
+	if prog.determinism.ofNodes {
+		prog.analyzeSharing(editors)
+	}
+	for _, p := range prog.all() {
 		d := editors[p]
 		if d.IsEdited {
 			prog.makeDeterministic(p, d)
@@ -256,7 +249,41 @@ func (prog *program) planDeterminism() {
 			prog.planCauses(p, d)
 		}
 		p.places = d.Text()
+		prog.causes = append(prog.causes, p.part.Causes...)
 	}
+}
+
+// analyzeSharing finds out what nodes would share. A utility has no state of nodes, so it is analyzed by itself unless
+// it imports code that has. All other packages are analyzed together, since any may write a variable of another.
+func (prog *program) analyzeSharing(editors map[*pkg]*determine.Package) {
+	isUtility := prog.determinism.isUtility
+	mayHaveState := map[string]bool{}
+	for _, p := range prog.all() {
+		mayHaveState[p.PkgPath] = !isUtility(p.PkgPath)
+	}
+	usesState := dependents(loadedOf(prog.all()), func(p *packages.Package) bool { return mayHaveState[p.PkgPath] })
+	add := func(code *determine.Code, p *pkg) {
+		for _, f := range p.files {
+			if f.cgo == nil {
+				code.Add(editors[p], f.ast, f.isOfHarness())
+			}
+		}
+	}
+	together := determine.NewCode(isUtility)
+	for _, p := range prog.all() {
+		switch {
+		case usesState[p.PkgPath]:
+			prog.couple(p)
+			add(together, p)
+		case !p.isRestored:
+			alone := determine.NewCode(isUtility)
+			add(alone, p)
+			alone.Analyze()
+			p.part.TypeUses = alone.TypeUses
+		}
+		together.TypeUses.Add(p.part.TypeUses)
+	}
+	together.Analyze()
 }
 
 func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
@@ -277,7 +304,7 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 	for _, c := range d.Causes {
 		// The process ID in the lines of a logger is minor, and a run that a crossing affects says so itself.
 		isMinor := isPeripheral || c.Crossing
-		prog.causes = append(prog.causes, Cause{
+		p.part.Causes = append(p.part.Causes, Cause{
 			Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy,
 			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing, Own: c.Own,
 		})

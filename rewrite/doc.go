@@ -35,6 +35,10 @@
 // cannot take effect is an error; any other annotation that is left out is a warning. Whether an
 // annotation is valid does not depend on the patterns: what it needs of other packages is loaded on demand.
 //
+// With a [Cache], a package that has not changed is not checked or rewritten: its part of the last plan is restored.
+// Each pass therefore leaves its results in the package's part (part.go), or couples the packages that it looks at
+// together (coupled.go).
+//
 // # Limits
 //
 // An annotation that needs a guard, or runs at exit, adds a function literal:

@@ -87,6 +87,10 @@ func (f *file) embedWarning(at int, msg, hint string) *annot.Error {
 
 // edits reports whether text is inserted into a file.
 func (prog *program) edits(name string) bool {
+	if filepath.Ext(name) != ".go" {
+		return false
+	}
+	prog.couple(slices.Concat(prog.pkgs, prog.seeded)...)
 	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.seeded)) {
 		if f.name == name {
 			return prog.isEdited(f)

@@ -29,7 +29,11 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	if p.Err() != nil || !needsGuesses {
 		return p, nil
 	}
-	suggestions := guess(p.prog.library(), best, p.Sought)
+	p, err := p.withSyntax(ctx, (*program).library)
+	if err != nil {
+		return nil, err
+	}
+	suggestions := guess(loadedOf(p.prog.library()), best, p.Sought)
 	if len(suggestions) == 0 {
 		return p, nil
 	}
@@ -62,11 +66,8 @@ func (m *Manifest) guessedStates(written []state) *StandIns {
 }
 
 // library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented yet.
-func (prog *program) library() (list []*packages.Package) {
-	for _, p := range slices.Concat(prog.servers(), prog.testedDependencies()) {
-		list = append(list, p.Package.Package)
-	}
-	return list
+func (prog *program) library() []*pkg {
+	return slices.Concat(prog.servers(), prog.testedDependencies())
 }
 
 // markGuesses marks the annotations and covergroups that come from suggestions, and not from the user.

@@ -44,14 +44,14 @@ func (prog *program) injectedInPrograms() ijon.Injected {
 	}
 	for _, p := range slices.Concat(prog.pkgs, prog.sited) {
 		if prog.order[p.ID] != 0 {
-			in.Counters = max(in.Counters, p.firstCounter+p.counters)
+			in.Counters = max(in.Counters, p.part.FirstCounter+len(p.part.Counters))
 		}
 	}
 	for _, a := range prog.annotations.list {
 		in.Annotations = append(in.Annotations, a.known())
 	}
-	for _, g := range prog.groups.Sampled {
-		in.Groups = append(in.Groups, g.Spec)
+	for _, g := range prog.groupInfos() {
+		in.Groups = append(in.Groups, g.GroupSpec)
 	}
 	return in
 }
@@ -61,7 +61,7 @@ func injectedFile(constraint string, in ijon.Injected, pkgs []*pkg) []byte {
 	const text = generated + "%[3]spackage injected\n\nimport (\n\tijon %[1]q\n\t_ \"unsafe\"\n)\n\n//go:linkname injected %[1]s.injected\nvar injected = %#[2]v\n"
 	file, n := fmt.Appendf(nil, text, module.Runtime, in, constraint), 0
 	for _, p := range pkgs {
-		for _, t := range p.Tables() {
+		for _, t := range p.part.Tables {
 			values := strings.TrimPrefix(fmt.Sprintf("%#v", t.Values), "[]int")
 			file = fmt.Appendf(file, "\n//go:linkname table%d %s\nvar table%[1]d = [...]ijon.%[3]s%s\n", n, t.Symbol, t.Type, values)
 			n++

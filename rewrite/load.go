@@ -139,6 +139,7 @@ func (c *Config) typed(ctx context.Context, sel *selection, willChange bool) ([]
 	}
 	k := newChecker(c.Compiler, c.Dir)
 	k.merge(sel.listed)
+	k.restored = sel.restored
 	roots := ordered.Filter(sel.matched, func(p *packages.Package) bool { return !isTest(p) || slices.Contains(sel.tested, p.ForTest) })
 	roots = k.want(roots)
 	var missing []string // only their variants for a test are listed
@@ -185,12 +186,16 @@ func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 	prog.beyond = &beyond{ctx: ctx, prog: prog, typed: map[string]*packages.Package{}}
 	prog.Source = prog.beyond.source
 	prog.WithMethod = prog.beyond.withMethod
+	prog.NeedAll = func() { prog.couple(prog.all()...) }
 	for _, lp := range loaded {
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
 		if p.Hide = prog.cfg.Hide; prog.cfg.knowsBinaries() {
 			p.linkNumbers()
 		}
-		if err := prog.openFiles(p); err != nil {
+		if restored := prog.restored.parts[p.ID]; restored != nil {
+			p.part, p.isRestored = restored, true
+		}
+		if err := prog.open(p); err != nil {
 			return err
 		}
 		switch {
@@ -202,18 +207,33 @@ func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 		case slices.Contains(sel.seeded, lp.PkgPath):
 			prog.seeded = append(prog.seeded, p)
 		default:
-			prog.pkgs, prog.Packages = append(prog.pkgs, p), append(prog.Packages, p.Package)
-		}
-		if lp.ForTest == "" {
-			if err := prog.openForeign(p); err != nil {
-				return err
+			prog.pkgs = append(prog.pkgs, p)
+			if !p.isRestored {
+				prog.Packages = append(prog.Packages, p.Package)
 			}
-		}
-		if err := p.chooseNames(); err != nil {
-			return err
 		}
 	}
 	return nil
+}
+
+// open finds the directory of p, and reads its files unless it is restored.
+func (prog *program) open(p *pkg) error {
+	p.Folder = p.Dir
+	if len(p.GoFiles) > 0 {
+		p.Folder = filepath.Dir(p.GoFiles[len(p.GoFiles)-1])
+	}
+	if p.isRestored {
+		return nil
+	}
+	if err := prog.openFiles(p); err != nil {
+		return err
+	}
+	if p.ForTest == "" {
+		if err := prog.openForeign(p); err != nil {
+			return err
+		}
+	}
+	return p.chooseNames()
 }
 
 // openFiles finds syntax and source of the files of p: in a test variant the
@@ -224,7 +244,6 @@ func (prog *program) openFiles(p *pkg) error {
 		compiled[prog.Fset.File(f.FileStart).Name()] = f
 	}
 	for _, name := range p.GoFiles {
-		p.Folder = filepath.Dir(name)
 		if p.ForTest != "" && !isTestFile(name) {
 			continue
 		}
@@ -242,9 +261,6 @@ func (prog *program) openFiles(p *pkg) error {
 		f.tok = prog.Fset.File(f.ast.FileStart)
 		f.cgo = translation(prog.Fset, p.Syntax, f)
 		p.files = append(p.files, f)
-	}
-	if p.Folder == "" {
-		p.Folder = p.Dir
 	}
 	return nil
 }

@@ -15,10 +15,14 @@ func (prog *program) putOutline() error {
 	if !prog.cfg.Sites && !prog.cfg.Nodes {
 		return nil
 	}
-	all := prog.outline()
+	var all outline.Program
 	byName := map[string]*outline.Function{}
-	for _, f := range all {
-		byName[f.Name] = f
+	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
+		p.part.Outline = append(p.part.Outline, prog.outline(p)...)
+		for _, f := range p.part.Outline {
+			byName[f.Name] = new(*f) // the part stays without numbers
+			all = append(all, byName[f.Name])
+		}
 	}
 	// The counters of function literals match no name. They are not needed, because a literal can only run after
 	// the function around it has run.
@@ -37,9 +41,9 @@ func (prog *program) putOutline() error {
 	return err
 }
 
-// outline returns the functions that a harness may run, without their counters and sites.
-func (prog *program) outline() (all outline.Program) {
-	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.sited, prog.tests)) {
+// outline returns the functions of p that a harness may run, without their counters and sites.
+func (prog *program) outline(p *pkg) (all outline.Program) {
+	for _, f := range p.files {
 		shown := prog.Show(f.name)
 		for _, d := range f.ast.Decls {
 			fn, ok := d.(*ast.FuncDecl)

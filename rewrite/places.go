@@ -158,6 +158,7 @@ func (prog *program) planAwaitedPlaces() {
 // exactly one function of the package has a place with the same code, the place is taken to have moved there.
 func (prog *program) currentFunction(pkgName, function, code string) string {
 	inPackage := ordered.Filter(prog.pkgs, func(p *pkg) bool { return p.Name == pkgName })
+	prog.couple(inPackage...)
 	for _, p := range inPackage {
 		if _, fn := p.function(function); fn != nil {
 			return function

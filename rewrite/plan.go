@@ -1,11 +1,34 @@
 package rewrite
 
-import "github.com/ijongo/ijongo/annot"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+)
+
+// planPackage plans the counters and the annotations in the files of an instrumented package.
+func (prog *program) planPackage(p *pkg) (errs annot.Errors, err error) {
+	if p.isRestored {
+		prog.restoreCounters(p)
+		prog.skipped = append(prog.skipped, p.part.Skipped...)
+		return nil, nil
+	}
+	earlier := len(prog.skipped)
+	for _, f := range p.files {
+		errs = append(errs, prog.planFile(f)...)
+	}
+	faults, err := prog.planForeign(p)
+	p.part.Skipped = prog.skipped[earlier:]
+	return append(errs, faults...), err
+}
 
 // planFile plans counters and annotations of a file.
 func (prog *program) planFile(f *file) annot.Errors {
 	placed, errs := annot.ParseFile(prog.Fset, f.ast, f.Src)
 	prog.parsed = append(prog.parsed, parsed{f.ast, f.Src})
+	if slices.ContainsFunc(placed, func(d *annot.Placed) bool { return !d.Verb.Control() }) {
+		prog.couple(f.pkg)
+	}
 	if f.skipped != "" {
 		prog.skip(f.name, f.skipped)
 		for _, d := range placed {

@@ -22,6 +22,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // program is what was loaded, and what is planned for it.
@@ -70,6 +71,9 @@ type program struct {
 	checker *checker // that has given the packages their types
 	beyond  *beyond
 
+	restored       restored
+	restoredGroups []covergroup.Info
+
 	changedConstants []ChangedConstant
 
 	unsuggested *annot.Error // why all suggestions were dropped, or nil
@@ -90,9 +94,11 @@ type pkg struct {
 	places     string          // the text of the file that package determine adds, or ""
 	placesNeed constraint.Expr // the version of Go for that file, or nil
 
-	firstCounter, counters int // which are consecutive
-	pointsAtCounters       bool
-	watches                int
+	part       *part
+	isRestored bool // its part is from the cache
+
+	pointsAtCounters bool
+	watches          int
 }
 
 // file is a Go file of a package.
@@ -167,7 +173,12 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 }
 
 func newPkg(p *packages.Package, m *module.Module) *pkg {
-	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}, forbids: map[*ast.TypeSpec]bool{}}
+	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}, forbids: map[*ast.TypeSpec]bool{}, part: new(part)}
+}
+
+// all returns every package that is edited.
+func (prog *program) all() []*pkg {
+	return slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests)
 }
 
 // byImports orders packages for their numbers. Those of the Programs come first, so that an edit of
@@ -189,6 +200,10 @@ func findPackage(list []*pkg, path string) *pkg {
 		}
 	}
 	return nil
+}
+
+func loadedOf(pkgs []*pkg) []*packages.Package {
+	return ordered.Map(pkgs, func(p *pkg) *packages.Package { return p.Package.Package })
 }
 
 // filesOf returns the files that packages have in this build.

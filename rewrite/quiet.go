@@ -54,6 +54,7 @@ func (prog *program) quietHint(p *pkg, callee string) string {
 	if len(namesakes) > 0 {
 		return "write quiet " + strings.Join(namesakes, " or quiet ")
 	}
+	prog.couple(prog.pkgs...)
 	for _, other := range prog.pkgs {
 		for _, name := range other.callees() {
 			if name == callee || strings.HasSuffix(name, "."+callee) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -45,14 +46,22 @@ func NewPlan(ctx context.Context, c Config) (*Plan, error) {
 	if err := c.complete(); err != nil {
 		return nil, err
 	}
+	return c.plan(ctx)
+}
+
+// plan repeats the plan until that has all the packages that it needs.
+func (c *Config) plan(ctx context.Context) (*Plan, error) {
 	for {
-		prog, err := load(ctx, &c)
+		prog, err := load(ctx, c)
 		if err != nil {
 			return nil, err
 		}
 		p, err := prog.newPlan(ctx)
 		if err != nil {
 			return nil, err
+		}
+		if prog.hasRestoredTooMuch() {
+			continue
 		}
 		more := prog.beyond.counterparts()
 		if len(more) == 0 && !prog.reviseHints() {
@@ -67,6 +76,12 @@ func (prog *program) newPlan(ctx context.Context) (*Plan, error) {
 		return nil, err
 	}
 	prog.planAdopted()
+	prog.coupleFaulty()
+	if prog.restored.coupled != nil {
+		if err := prog.restoreAnnotations(); err != nil {
+			return nil, err
+		}
+	}
 	return &Plan{prog.manifest(), prog.faults, prog}, nil
 }
 
@@ -86,7 +101,10 @@ func (p *Plan) Write(ctx context.Context) error {
 		return err
 	}
 	c.Logf("writing %d files to %s", len(files.Files), c.Out)
-	return files.Write(ctx)
+	if err := files.Write(ctx); err != nil {
+		return err
+	}
+	return p.prog.store()
 }
 
 // Edits returns what Write has added to the files of the modules. It returns nil if that depends on
@@ -105,10 +123,7 @@ func (prog *program) plan(ctx context.Context) error {
 	prog.countServers()
 	prog.foreseeStages()
 	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			errs = append(errs, prog.planFile(f)...)
-		}
-		faults, err := prog.planForeign(p)
+		faults, err := prog.planPackage(p)
 		if err != nil {
 			return err
 		}
@@ -117,7 +132,9 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planChanges(); err != nil {
 		return err
 	}
-	prog.planAwaitedPlaces()
+	if prog.restored.coupled == nil {
+		prog.planAwaitedPlaces()
+	}
 	errs = append(errs, prog.planTestFiles()...)
 	errs = append(errs, prog.planSidecars()...)
 	added, err := prog.planAdds(ctx)
@@ -179,10 +196,15 @@ func (prog *program) planWords() error {
 			return err
 		}
 	}
-	for _, f := range filesOf(prog.pkgs) {
-		if f.skipped == "" && f.cgo == nil {
-			prog.words.Collect(f.ast, f.pkg.Types, f.pkg.TypesInfo, f.excluded)
+	for _, p := range prog.pkgs {
+		var own dictionary.Dictionary
+		for _, f := range p.files {
+			if f.skipped == "" && f.cgo == nil {
+				own.Collect(f.ast, p.Types, p.TypesInfo, f.excluded)
+			}
 		}
+		p.part.Words = append(p.part.Words, own.Words...)
+		prog.words.Add(p.part.Words)
 	}
 	return nil
 }
@@ -193,10 +215,13 @@ func (prog *program) planConstants() {
 	if len(prog.harness) == 0 {
 		return
 	}
-	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.sited)) {
-		if f.skipped == "" && f.cgo == nil {
-			prog.constants.Collect(f.ast, f.pkg.TypesInfo, f.excluded)
+	for _, p := range slices.Concat(prog.pkgs, prog.sited) {
+		for _, f := range p.files {
+			if f.skipped == "" && f.cgo == nil {
+				p.part.Constants.Collect(f.ast, p.TypesInfo, f.excluded)
+			}
 		}
+		prog.constants.Add(p.part.Constants)
 	}
 }
 
@@ -234,6 +259,9 @@ func (prog *program) loadPackages(ctx context.Context) error {
 	}
 	if err := prog.loadTyped(ctx, sel); err != nil {
 		return err
+	}
+	if prog.restored.coupled != nil {
+		prog.sidecars = nil // their lines have taken effect in the restored parts
 	}
 	byPath := ordered.By(func(a *pkg) string { return a.ID })
 	slices.SortFunc(prog.pkgs, byPath)

@@ -26,13 +26,15 @@ type selection struct {
 	sited  []string // that get only sites
 	seeded []string // that are only made deterministic
 
+	restored []string // those of all these whose parts are from the cache
+
 	matched []*packages.Package // the roots as go list has given them
 	listed  []*packages.Package // all that it has given, so that nothing is listed twice
 }
 
 func (sel *selection) equal(other *selection) bool {
 	return slices.Equal(sel.roots, other.roots) && slices.Equal(sel.others, other.others) && slices.Equal(sel.sited, other.sited) &&
-		slices.Equal(sel.seeded, other.seeded)
+		slices.Equal(sel.seeded, other.seeded) && slices.Equal(sel.restored, other.restored)
 }
 
 func (sel *selection) has(path string) bool {
@@ -102,6 +104,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 		return nil, err
 	}
 	sel.seeded = prog.selectDeterministic(sel)
+	prog.restore(sel, settings)
 	return sel, nil
 }
 
@@ -196,12 +199,19 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 
 // annotated reports whether a package has to be instrumented for the lines of a sidecar.
 func (prog *program) annotated(path string) bool {
-	if slices.Contains(prog.cfg.guessedIn, path) {
-		return false
+	return !slices.Contains(prog.cfg.guessedIn, path) && prog.hasSidecarLines(path)
+}
+
+func (prog *program) hasSidecarLines(path string) bool {
+	return slices.ContainsFunc(prog.sidecarPackages(), func(sp *annot.SidecarPackage) bool { return sp.Path == path })
+}
+
+// sidecarPackages returns what all sidecars have below their package lines.
+func (prog *program) sidecarPackages() (all []*annot.SidecarPackage) {
+	for _, s := range prog.sidecars {
+		all = append(all, s.Packages...)
 	}
-	return slices.ContainsFunc(prog.sidecars, func(s *sidecar) bool {
-		return slices.ContainsFunc(s.Packages, func(p *annot.SidecarPackage) bool { return p.Path == path })
-	})
+	return all
 }
 
 // readSidecars parses the annotation files.

@@ -2,11 +2,13 @@ package rewrite
 
 import (
 	"go/ast"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // servers returns the packages of the code under test, each after its imports. Those are the packages that
@@ -17,7 +19,8 @@ import (
 // and no other module imports it. A file that imports a package such as cluster or sim belongs to the harness.
 func (prog *program) servers() []*pkg {
 	all := slices.DeleteFunc(slices.Concat(prog.pkgs, prog.sited), func(p *pkg) bool {
-		return !prog.links(p.PkgPath) || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 || len(prog.serverFiles(p)) == 0
+		isOnlyHarness := !p.isRestored && len(prog.serverFiles(p)) == 0
+		return !prog.links(p.PkgPath) || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 || isOnlyHarness
 	})
 	slices.SortStableFunc(all, prog.byImports)
 	return all
@@ -28,6 +31,17 @@ func (prog *program) serverFiles(p *pkg) []*file {
 	return slices.DeleteFunc(slices.Clone(p.files), func(f *file) bool {
 		return prog.order[p.ID] == 0 && slices.ContainsFunc(f.ast.Imports, isForHarnesses)
 	})
+}
+
+// serverImports returns what those files import. No file of a restored package belongs to a harness.
+func (prog *program) serverImports(p *pkg) (paths []string) {
+	if p.isRestored {
+		return slices.Collect(maps.Keys(p.Imports))
+	}
+	for _, f := range prog.serverFiles(p) {
+		paths = append(paths, ordered.Map(f.ast.Imports, gocode.ImportPath)...)
+	}
+	return paths
 }
 
 // harnessImports are the packages of the runtime that only a harness needs.
@@ -51,12 +65,9 @@ func (prog *program) dependencies() (paths []string) {
 	servers := prog.servers()
 	builtOn := map[string]bool{} // by the path of a module
 	for _, p := range servers {
-		for _, f := range prog.serverFiles(p) {
-			for _, spec := range f.ast.Imports {
-				q := p.Package.Package.Imports[gocode.ImportPath(spec)]
-				if q != nil && q.Module != nil && q.Module.Path != p.Module.Path {
-					builtOn[q.Module.Path] = true
-				}
+		for _, path := range prog.serverImports(p) {
+			if q := p.Imports[path]; q != nil && q.Module != nil && q.Module.Path != p.Module.Path {
+				builtOn[q.Module.Path] = true
 			}
 		}
 	}
@@ -76,6 +87,7 @@ func (prog *program) countServers() {
 		if !prog.cfg.Sites || !slices.Contains(prog.sited, p) {
 			continue
 		}
+		prog.restoreCounters(p)
 		for _, f := range p.files {
 			if !ast.IsGenerated(f.ast) {
 				prog.planCounters(f)

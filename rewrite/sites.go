@@ -74,32 +74,28 @@ func (t twins) rank() int {
 // planSites plans the sites of a cluster. It comes after all else that is inserted, which it so follows.
 func (prog *program) planSites() error {
 	var all []twins
-	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
+	pkgs := slices.Concat(prog.pkgs, prog.sited, prog.tests)
+	for _, p := range pkgs {
 		if prog.cfg.Sites && prog.links(p.PkgPath) && !prog.counted[p.PkgPath] {
 			all = append(all, prog.defaultSites(p)...)
 		}
 	}
 	slices.SortStableFunc(all, ordered.By(twins.rank))
-	all = prog.limitSites(all)
+	of := map[*pkg][]twins{}
+	for _, t := range prog.limitSites(all) {
+		p := t.spots[0].f.pkg
+		of[p] = append(of[p], t)
+	}
 	// The entries of a package are consecutive, and so are its other sites. Those of test files come last.
-	slices.SortStableFunc(all, func(a, b twins) int {
-		p, q := a.spots[0].f.pkg, b.spots[0].f.pkg
-		return cmp.Or(cmp.Compare(min(a.rank(), 1), min(b.rank(), 1)), prog.byImports(p, q), cmp.Compare(p.ForTest, q.ForTest), cmp.Compare(p.ID, q.ID))
+	slices.SortFunc(pkgs, func(p, q *pkg) int {
+		return cmp.Or(prog.byImports(p, q), cmp.Compare(p.ForTest, q.ForTest), cmp.Compare(p.ID, q.ID))
 	})
-	for _, t := range all {
-		series := "sites"
-		if t.standsIn {
-			series = "entries"
-		}
-		for i, s := range t.spots {
-			if len(t.spots) > 1 {
-				s.Text = scenario.NthStatement(s.Text, 1+i)
-			}
-			prog.addSite(series, t.function, s)
-		}
-		if t.standsIn {
-			prog.entries++
-		}
+	for _, p := range pkgs {
+		prog.addSeries(p, "entries", ordered.Filter(of[p], func(t twins) bool { return t.standsIn }))
+	}
+	prog.entries = len(prog.sites)
+	for _, p := range pkgs {
+		prog.addSeries(p, "sites", ordered.Filter(of[p], func(t twins) bool { return !t.standsIn }))
 	}
 	// A text alone comes before the same with an ordinal, which would pass for it.
 	for _, s := range slices.SortedStableFunc(slices.Values(prog.cfg.Places), ordered.By(func(a scenario.State) int { return len(a.Value) })) {
@@ -110,11 +106,35 @@ func (prog *program) planSites() error {
 	return nil
 }
 
+// addSeries gives the next numbers to some sites of a package.
+func (prog *program) addSeries(p *pkg, series string, all []twins) {
+	first := len(prog.sites)
+	prog.restoreSites(p, series)
+	for _, t := range all {
+		for i, s := range t.spots {
+			if len(t.spots) > 1 {
+				s.Text = scenario.NthStatement(s.Text, 1+i)
+			}
+			prog.addSite(series, t.function, s)
+		}
+	}
+	if p.part.Sites == nil {
+		p.part.Sites = map[string][]ijon.Site{}
+	}
+	p.part.Sites[series] = prog.sites[first:]
+}
+
 // limitSites returns as many of the sites as a program can have.
 func (prog *program) limitSites(all []twins) []twins {
 	n := 0
+	for _, p := range prog.all() {
+		for _, restored := range p.part.Sites {
+			n += len(restored)
+		}
+	}
 	for i, t := range all {
 		if n += len(t.spots); n > ijon.MaxSites-spareSites {
+			prog.couple(prog.all()...)
 			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
 			prog.faults = append(prog.faults, annot.WarningAt(at, "leave out packages with -skip",
 				"too many sites: statements from here on have none"))

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // markSkipped finds the files that the configuration leaves out. A pattern
@@ -25,10 +26,11 @@ func (prog *program) markSkipped() error {
 		for _, p := range prog.skippable() {
 			for _, f := range p.edited() {
 				if match(f) {
-					found = true
+					p.part.Skips = ordered.Add(p.part.Skips, pattern)
 					f.skipped = "skipped by -skip " + pattern
 				}
 			}
+			found = found || slices.Contains(p.part.Skips, pattern)
 		}
 		if !found {
 			return fmt.Errorf("-skip %s: no such package or file is instrumented (write an import path, which may end in /..., or a file such as *.pb.go)", pattern)
@@ -41,12 +43,10 @@ func (prog *program) markSkipped() error {
 // omit marks what the skip lines of sidecars leave out. That one of them leaves out nothing
 // is said later, with the faults of other lines.
 func (prog *program) omit() {
-	for _, s := range prog.sidecars {
-		for _, sp := range s.Packages {
-			if p := prog.packageByPath(sp.Path); p != nil {
-				for _, o := range sp.Skips {
-					p.omit(o)
-				}
+	for _, sp := range prog.sidecarPackages() {
+		if p := prog.packageByPath(sp.Path); p != nil {
+			for _, o := range sp.Skips {
+				p.omit(o)
 			}
 		}
 	}

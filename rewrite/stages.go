@@ -160,6 +160,7 @@ func namesFunction(name string, p *packages.Package, fn *ast.FuncDecl) bool {
 func (prog *program) follow(name string, pos token.Position) (int, annot.Errors) {
 	var found []declaration
 	var all, qualified []string
+	prog.couple(slices.Concat(prog.pkgs, prog.tests)...)
 	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.tests)) {
 		for _, fn := range gocode.Funcs(f.ast) {
 			if namesFunction(name, f.pkg.Package.Package, fn) {

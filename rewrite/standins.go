@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/site"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -37,28 +38,32 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 		}
 		return p, nil
 	}
-	var linked []*packages.Package
-	for _, q := range p.prog.pkgs {
-		if p.prog.links(q.PkgPath) {
-			linked = append(linked, q.Package.Package)
-		}
+	p, err := p.withSyntax(ctx, (*program).suggestible)
+	if err != nil {
+		return nil, err
 	}
-	for _, q := range p.prog.servers() {
-		if slices.Contains(p.prog.sited, q) && isUsersOwn(q.Module) {
-			linked = append(linked, q.Package.Package)
+	linked := p.prog.suggestible()
+	for _, q := range linked {
+		if slices.Contains(p.prog.sited, q) {
 			p.prog.cfg.guessedIn = append(p.prog.cfg.guessedIn, q.PkgPath)
 		}
 	}
 	with := p
-	if suggestions := suggest(linked); len(suggestions) > 0 || !p.prog.cfg.Sites {
+	if suggestions := suggest(loadedOf(linked)); len(suggestions) > 0 || !p.prog.cfg.Sites {
 		p.prog.cfg.Sites = true
-		var err error
 		if with, err = planSuggested(ctx, p.prog.cfg, suggestions); err != nil {
 			return nil, err
 		}
 	}
 	with.prog.faults = slices.Concat(p.Faults, errorsOf(with.prog.unsuggested)) // the user cannot act on other warnings about suggestions
 	return with.prog.standingIn(), nil
+}
+
+// suggestible returns the packages of a cluster in which states are guessed.
+func (prog *program) suggestible() []*pkg {
+	instrumented := ordered.Filter(prog.pkgs, func(p *pkg) bool { return prog.links(p.PkgPath) })
+	own := ordered.Filter(prog.servers(), func(p *pkg) bool { return slices.Contains(prog.sited, p) && isUsersOwn(p.Module) })
+	return append(instrumented, own...)
 }
 
 // annotatable returns the packages in which the lines of a sidecar take effect.
@@ -84,6 +89,7 @@ func (m *Manifest) onlyObserves() bool {
 
 // planSuggested plans a program again, with as many of the suggestions as have no errors.
 func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan, error) {
+	c.hasSuggestions = true
 	prog, err := newProgramWithSidecars(ctx, c)
 	if err != nil {
 		return nil, err
@@ -107,6 +113,9 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		return nil, err
 	}
 	p, err := prog.newPlan(ctx)
+	if err == nil && prog.hasRestoredTooMuch() {
+		return planSuggested(ctx, c, suggestions)
+	}
 	if err != nil || !p.Faults.Fatal(false) || len(suggestions) == 0 {
 		return p, err
 	}

@@ -52,6 +52,8 @@ type checker struct {
 	byID   map[string]*packages.Package
 	wanted map[*packages.Package]bool
 
+	restored []string // the IDs of packages that are asked for, but need no types of their own
+
 	overlay map[string][]byte // by name, the files in which const lines have changed something
 
 	exports *exportCache
@@ -85,7 +87,10 @@ func (c *checker) load(ctx context.Context, patterns []string) ([]*packages.Pack
 func (c *checker) want(loaded []*packages.Package) (shared []*packages.Package) {
 	for _, p := range loaded {
 		if !strings.HasSuffix(p.ID, ".test") {
-			shared, c.wanted[c.byID[p.ID]] = append(shared, c.byID[p.ID]), true
+			shared = append(shared, c.byID[p.ID])
+			if !slices.Contains(c.restored, p.ID) {
+				c.wanted[c.byID[p.ID]] = true
+			}
 		}
 	}
 	return shared
@@ -142,6 +147,9 @@ func (c *checker) fromSource(roots []*packages.Package) (source []*packages.Pack
 		if p.Module != nil {
 			copied[p.Module.Path] = true
 		}
+	}
+	for _, id := range c.restored {
+		copied[c.byID[id].Module.Path] = true
 	}
 	isSource := map[*packages.Package]bool{}
 	for p := range packages.Postorder(roots) {

@@ -18,9 +18,9 @@ func (prog *program) statedChecks() map[string][]string {
 		return nil
 	}
 	code := prog.loadReportingHelpers()
-	usesRuntime := runtimeUsers(prog.cfg.checked.selection.listed)
+	usesRuntime := dependents(prog.cfg.checked.selection.listed, inRuntime)
 	for _, p := range prog.cfg.checked.list {
-		if p.Module.Main || usesRuntime[p.PkgPath] {
+		if usesRuntime[p.PkgPath] {
 			code = append(code, p)
 		}
 	}
@@ -44,21 +44,6 @@ func (prog *program) loadReportingHelpers() (helpers []*packages.Package) {
 		}
 	}
 	return helpers
-}
-
-// runtimeUsers returns the paths of the packages that import the runtime, directly or through other packages.
-func runtimeUsers(roots []*packages.Package) map[string]bool {
-	users := map[string]bool{}
-	for p := range packages.Postorder(roots) { // a package comes after its imports
-		isUser := importsRuntime(p)
-		for _, q := range p.Imports {
-			isUser = isUser || users[q.PkgPath]
-		}
-		if isUser {
-			users[p.PkgPath] = true
-		}
-	}
-	return users
 }
 
 // importsRuntime reports whether p is outside the runtime, and imports its root package, cluster or workload.

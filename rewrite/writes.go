@@ -18,6 +18,9 @@ func (prog *program) planWrites() annot.Errors {
 	if len(prog.watches) == 0 {
 		return nil
 	}
+	for _, w := range prog.watches {
+		prog.coupleUsers(w.pkg, ordered.Filter(prog.annotatable(), func(p *pkg) bool { return w.inTest == (p.ForTest != "") }))
+	}
 	var errs annot.Errors
 	for _, f := range filesOf(prog.annotatable()) {
 		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo, watches: prog.watchesIn(f)}

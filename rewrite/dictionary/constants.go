@@ -19,15 +19,15 @@ import (
 // collide with a client's names, and integers that limit a size or a count. Each use of a constant adds
 // to its score, and only the constants with the highest scores are kept. The zero value is empty.
 type Constants struct {
-	names  map[string]int
-	limits map[labeled]int
-	bytes  map[labeled]bool // some use shows that the limit is one of bytes
+	NameScores  map[string]int
+	LimitScores map[Labeled]int
+	IsBytes     map[Labeled]bool // some use shows that the limit is one of bytes
 }
 
-// A labeled is an integer with its label, as in a Limit.
-type labeled struct {
-	label string
-	value int
+// A Labeled is an integer with its label, as in a Limit.
+type Labeled struct {
+	Label string
+	Value int
 }
 
 // A Limit is an integer that bounds a size or a count. It is the element of ijon.Injected.Limits.
@@ -71,15 +71,15 @@ var (
 )
 
 // Names returns the strings, those with the highest score first.
-func (c *Constants) Names() []string { return highest(c.names, maxNames, strings.Compare) }
+func (c *Constants) Names() []string { return highest(c.NameScores, maxNames, strings.Compare) }
 
 // Limits returns the integers, those with the highest score first.
 func (c *Constants) Limits() (limits []Limit) {
-	compare := func(a, b labeled) int {
-		return cmp.Or(cmp.Compare(a.value, b.value), strings.Compare(a.label, b.label))
+	compare := func(a, b Labeled) int {
+		return cmp.Or(cmp.Compare(a.Value, b.Value), strings.Compare(a.Label, b.Label))
 	}
-	for _, k := range highest(c.limits, maxLimits, compare) {
-		limits = append(limits, Limit{Label: k.label, Value: k.value, Bytes: c.bytes[k]})
+	for _, k := range highest(c.LimitScores, maxLimits, compare) {
+		limits = append(limits, Limit{Label: k.Label, Value: k.Value, Bytes: c.IsBytes[k]})
 	}
 	return limits
 }
@@ -98,9 +98,7 @@ func (c *Constants) Collect(f *ast.File, info *types.Info, leaveOut func(token.P
 	if ast.IsGenerated(f) {
 		return
 	}
-	if c.names == nil {
-		c.names, c.limits, c.bytes = map[string]int{}, map[labeled]int{}, map[labeled]bool{}
-	}
+	c.makeMaps()
 	s := scorer{c, info}
 	ast.Inspect(f, func(n ast.Node) bool {
 		if n == nil || leaveOut(n.Pos()) {
@@ -118,6 +116,28 @@ func (c *Constants) Collect(f *ast.File, info *types.Info, leaveOut func(token.P
 		}
 		return true
 	})
+}
+
+// Add adds the scores of other code.
+func (c *Constants) Add(other Constants) {
+	c.makeMaps()
+	for name, score := range other.NameScores {
+		c.NameScores[name] += score
+	}
+	for k, score := range other.LimitScores {
+		c.scoreLimit(k, score, other.IsBytes[k])
+	}
+}
+
+func (c *Constants) makeMaps() {
+	if c.NameScores == nil {
+		c.NameScores, c.LimitScores, c.IsBytes = map[string]int{}, map[Labeled]int{}, map[Labeled]bool{}
+	}
+}
+
+func (c *Constants) scoreLimit(k Labeled, score int, bytes bool) {
+	c.LimitScores[k] = min(c.LimitScores[k]+score, mostLimitScore)
+	c.IsBytes[k] = c.IsBytes[k] || bytes
 }
 
 // A scorer scores the uses in one package.
@@ -186,7 +206,7 @@ func (s scorer) compared(x, y ast.Expr) {
 func (s scorer) addName(e ast.Expr, score int) {
 	e = s.unconverted(e)
 	if name := gocode.ConstantString(s.info, e); score != 0 && likeName.MatchString(name) {
-		s.names[name] += weighted(e, score)
+		s.NameScores[name] += weighted(e, score)
 	}
 }
 
@@ -229,8 +249,7 @@ func (s scorer) addLimit(tv types.TypeAndValue, label string, bytes bool, score 
 	}
 	value, exact := constant.Int64Val(constant.ToInt(tv.Value))
 	if exact && leastLimit <= value && value <= mostLimit {
-		k := labeled{label, int(value)}
-		s.limits[k], s.bytes[k] = min(s.limits[k]+score, mostLimitScore), s.bytes[k] || bytes
+		s.scoreLimit(Labeled{label, int(value)}, score, bytes)
 	}
 }
 

@@ -37,6 +37,13 @@ type Dictionary struct {
 	seen     map[string]bool
 }
 
+// Add adds the words of another dictionary.
+func (d *Dictionary) Add(words []string) {
+	for _, word := range words {
+		d.insert(word)
+	}
+}
+
 func (d *Dictionary) add(word string) {
 	if len(word) <= maxWord {
 		d.insert(word)

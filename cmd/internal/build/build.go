@@ -76,6 +76,7 @@ func (b *Binary) HasSites(states []scenario.State) (bool, error) {
 // The files of the build folder.
 const (
 	copyDir     = "copy"
+	partsDir    = "parts"
 	programsDir = abi.ProgramLink
 	binary      = "target.test"
 	keyFile     = "key"
@@ -179,6 +180,10 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 	}
 	logf("instrumenting %s", p.ImportPath)
 	out := filepath.Join(dir, copyDir)
+	cache, err := cacheIn(dir)
+	if err != nil {
+		return nil, err
+	}
 	c := rewrite.Config{
 		Dir:        p.Dir,
 		Patterns:   []string{"."},
@@ -200,6 +205,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		Awaited:    o.Awaited,
 		Mutants:    o.Mutants,
 		Compiler:   compiler,
+		Cache:      cache,
 	}
 	c.Sites = p.Simulated && !c.NoCounters
 	c.Portable = p.portable(ctx)

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -83,6 +84,12 @@ func addDictionary(h hash.Hash, name string) {
 	for _, e := range entries {
 		golist.AddFile(h, filepath.Join(path, e.Name()))
 	}
+}
+
+// cacheIn returns the cache of the rewriter in a slot.
+func cacheIn(slot string) (rewrite.Cache, error) {
+	program, err := self()
+	return rewrite.Cache{Dir: filepath.Join(slot, partsDir), Version: program}, err
 }
 
 // self identifies this program, whose rewriter makes the copy. Its modification time will not do, as

@@ -86,7 +86,9 @@ func CopyForTests(ctx context.Context, m *module.Build, c rewrite.Config, instru
 		t.isRestored, err = true, s.Edits.Apply(ctx, *m)
 	} else {
 		instrumenting()
-		t.Manifest, err = instrumentAndStore(l.Context(ctx), c, file, key)
+		if c.Cache, err = cacheIn(slot.Dir); err == nil {
+			t.Manifest, err = instrumentAndStore(l.Context(ctx), c, file, key)
+		}
 	}
 	if err != nil {
 		t.Release()

@@ -28,9 +28,19 @@ type Code struct {
 	variables    map[string]*variable
 	lastingTimes map[token.Pos]bool // the ends of the names time.Now whose result all runs share; see noteLastingTimes
 
-	// These go by [typeKey].
-	writtenTypes  map[string]bool // the references through which any code writes
-	comparedTypes map[string]bool // the references that any code compares, or uses as keys
+	TypeUses TypeUses
+}
+
+// TypeUses says what code does with references. Its maps go by [typeKey].
+type TypeUses struct {
+	Written  map[string]bool // it writes through them
+	Compared map[string]bool // it compares them, or uses them as keys
+}
+
+// Add adds the uses by other code.
+func (u TypeUses) Add(other TypeUses) {
+	maps.Copy(u.Written, other.Written)
+	maps.Copy(u.Compared, other.Compared)
 }
 
 // A source is a file of the code.
@@ -70,7 +80,7 @@ func NewCode(isUtility func(path string) bool) *Code {
 		isUtility: isUtility, packages: map[string]bool{}, funcs: map[string]*function{},
 		users: map[string][]string{}, values: map[*types.Var]ast.Expr{},
 		variables: map[string]*variable{}, lastingTimes: map[token.Pos]bool{},
-		writtenTypes: map[string]bool{}, comparedTypes: map[string]bool{},
+		TypeUses: TypeUses{Written: map[string]bool{}, Compared: map[string]bool{}},
 	}
 }
 

@@ -38,7 +38,7 @@ func (g *group) join(other *group) {
 func (g *group) decide(c *Code) {
 	g.isOwned = true
 	for _, v := range g.variables {
-		mayChangeElsewhere := slices.ContainsFunc(v.passedAs, func(t string) bool { return c.writtenTypes[t] })
+		mayChangeElsewhere := slices.ContainsFunc(v.passedAs, func(t string) bool { return c.TypeUses.Written[t] })
 		v.isDeep = v.isDeep || mayChangeElsewhere
 		g.goes = g.goes || v.goroutine.IsValid()
 		g.isState = g.isState || v.changes || v.isDrawn || g.goes || mayChangeElsewhere || v.hasClosure() || v.isLock()

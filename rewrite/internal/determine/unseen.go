@@ -37,13 +37,13 @@ func (c *Code) hasToStay(t types.Type) bool {
 		array, ok := t.Underlying().(*types.Array)
 		return ok && array.Len() > maxLength
 	}
-	return c.comparedTypes[typeKey(t)] || isError(t) || hasOnce(t) || hasPart(t, isLarge)
+	return c.TypeUses.Compared[typeKey(t)] || isError(t) || hasOnce(t) || hasPart(t, isLarge)
 }
 
 // isWrittenThrough reports whether any code writes through a reference of type t, or to a struct within its target.
 func (c *Code) isWrittenThrough(t types.Type) bool {
-	return c.writtenTypes[typeKey(t)] || hasPart(t, func(part types.Type) bool {
-		return gocode.Is[*types.Struct](part) && c.writtenTypes["*"+typeKey(part)]
+	return c.TypeUses.Written[typeKey(t)] || hasPart(t, func(part types.Type) bool {
+		return gocode.Is[*types.Struct](part) && c.TypeUses.Written["*"+typeKey(part)]
 	})
 }
 
@@ -160,7 +160,7 @@ func (e *editor) noteComparison(n ast.Node) {
 	}
 	for _, x := range operands {
 		if value := e.Info.Types[x]; value.IsValue() && holdsReference(value.Type) {
-			e.code.comparedTypes[typeKey(value.Type)] = true
+			e.code.TypeUses.Compared[typeKey(value.Type)] = true
 		}
 	}
 }

@@ -79,7 +79,7 @@ func (e *editor) noteWrites(n ast.Node) {
 func (e *editor) noteWrittenTypes(x target) {
 	for part, isOuter := x.Expr, true; part != nil; part, isOuter = operand(part), false {
 		if t := e.Info.TypeOf(part); isReference(t) && (x.indirect || !isOuter) {
-			e.code.writtenTypes[typeKey(t)] = true
+			e.code.TypeUses.Written[typeKey(t)] = true
 		}
 	}
 }

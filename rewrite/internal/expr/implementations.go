@@ -96,6 +96,9 @@ func (r reader) allRead(method *types.Func) bool {
 
 // candidates returns the declarations of the packages that may provide a value of a closed interface.
 func (prog *Program) candidates(method *types.Func) (list []types.Object) {
+	if prog.NeedAll != nil {
+		prog.NeedAll()
+	}
 	home := prog.home(method)
 	providers := []*packages.Package{home}
 	for _, p := range prog.Tests {

@@ -16,7 +16,7 @@ import (
 type Program struct {
 	*module.Build
 	Fset     *token.FileSet
-	Packages []*Package // that are instrumented
+	Packages []*Package // that are instrumented, and have their syntax
 	Tests    []*Package // the variants of packages that have their test files
 	Alone    bool       // whether only one package could be loaded
 
@@ -25,6 +25,10 @@ type Program struct {
 	// that may declare a method. Both are nil if Alone is set.
 	Source     func(path string) *packages.Package
 	WithMethod func(name string) []string
+
+	// NeedAll asks for all packages to have their syntax, for which the program may have to be planned again. It is nil
+	// if Alone is set.
+	NeedAll func()
 
 	reads map[*types.Func]bool // whether all implementations of a method only read
 }

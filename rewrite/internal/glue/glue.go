@@ -47,7 +47,7 @@ type Names struct {
 	used     map[string]bool
 	declared []string
 
-	ids, ints *table // nil if numbers are in the text
+	ids, ints *Table // nil if numbers are in the text
 }
 
 // Use is the name of a known declaration, which the package will have.

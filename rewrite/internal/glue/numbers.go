@@ -14,26 +14,26 @@ import (
 //	//go:linkname ijongo_ids github.com/ijongo/ijongo/runtime/injected.of5d41402abc4b2a76_ids
 //	var ijongo_ids [1]ijongo_rt.ID
 
-// A table has numbers of the program that a package uses.
-type table struct {
+// A Table has numbers of the program that a package uses.
+type Table struct {
 	Symbol string // for the linker
 	Type   string // of its elements, in package ijon
 	Values []int
+	Index  map[string]int // by the key of an element
 
-	name  string
-	index map[string]int // by the key of an element
+	name string
 }
 
 // Link lets the package have its numbers in tables. Their symbols begin with a prefix that no other
 // package has, and their names end with a suffix.
 func (n *Names) Link(prefix, suffix string) {
-	n.ids = &table{Symbol: prefix + "ids", Type: "ID", name: "ids" + suffix, index: map[string]int{}}
-	n.ints = &table{Symbol: prefix + "ints", Type: "Int", name: "ints" + suffix, index: map[string]int{}}
+	n.ids = &Table{Symbol: prefix + "ids", Type: "ID", name: "ids" + suffix, Index: map[string]int{}}
+	n.ints = &Table{Symbol: prefix + "ints", Type: "Int", name: "ints" + suffix, Index: map[string]int{}}
 }
 
 // Tables returns those that the package uses.
-func (n *Names) Tables() (list []*table) {
-	for _, t := range []*table{n.ids, n.ints} {
+func (n *Names) Tables() (list []*Table) {
+	for _, t := range []*Table{n.ids, n.ints} {
 		if t != nil && len(t.Values) > 0 {
 			list = append(list, t)
 		}
@@ -50,14 +50,14 @@ func (n *Names) Group(number int) string { return n.Int(fmt.Sprint("group ", num
 // Int returns the expression for one of a series of consecutive numbers, such as those of the package's sites.
 func (n *Names) Int(series string, number int) string { return n.number(n.ints, series, number) }
 
-func (n *Names) number(t *table, key string, number int) string {
+func (n *Names) number(t *Table, key string, number int) string {
 	if t == nil {
 		return strconv.Itoa(number)
 	}
-	i, known := t.index[key]
+	i, known := t.Index[key]
 	if !known {
 		i = len(t.Values)
-		t.index[key], t.Values = i, append(t.Values, number)
+		t.Index[key], t.Values = i, append(t.Values, number)
 	}
 	text := fmt.Sprintf("%s%s[%d]", n.Prefix, t.name, i)
 	if offset := number - t.Values[i]; offset != 0 {
@@ -66,6 +66,15 @@ func (n *Names) number(t *table, key string, number int) string {
 	return text
 }
 
-func (t *table) declaration() string {
+// Move lets a series begin with another number, and reports whether the table has that series.
+func (t *Table) Move(series string, first int) bool {
+	i, has := t.Index[series]
+	if has {
+		t.Values[i] = first
+	}
+	return has
+}
+
+func (t *Table) declaration() string {
 	return fmt.Sprintf("//go:linkname ijongo_%s %s\nvar ijongo_%[1]s [%[3]d]ijongo_rt.%s", t.name, t.Symbol, len(t.Values), t.Type)
 }
