@@ -5,8 +5,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/docker/go-units"
 
@@ -31,7 +33,7 @@ func parseInOrder(fs *flag.FlagSet, args []string) error {
 		return helpFor(fs, args)
 	}
 	if err != nil {
-		return fmt.Errorf("ijongo %s: %w (%sijongo %[1]s -h lists the flags)", fs.Name(), err, flagHint(fs, unknown))
+		return fmt.Errorf("ijongo %s: %w (%sijongo %[1]s -h lists the flags)", fs.Name(), err, flagHint(fs, unknown)+valueHint(fs, err))
 	}
 	return nil
 }
@@ -42,6 +44,28 @@ func unknownFlag(err error) string {
 		return name
 	}
 	return ""
+}
+
+// invalidValue matches the error of package flag for a number or a duration, which does not say what is expected.
+var invalidValue = regexp.MustCompile(`^invalid value ".*" for flag -(\S+): parse error$`)
+
+// valueHint returns what to write in place of the value that an error refuses, or "".
+func valueHint(fs *flag.FlagSet, err error) string {
+	m := invalidValue.FindStringSubmatch(err.Error())
+	if m == nil {
+		return ""
+	}
+	value, isOfPackageFlag := fs.Lookup(m[1]).Value.(flag.Getter)
+	if !isOfPackageFlag {
+		return ""
+	}
+	switch value.Get().(type) {
+	case time.Duration:
+		return "write a number with a unit, such as 60s, 10m or 1h30m; "
+	case float64:
+		return "write a number, such as 0.5; "
+	}
+	return "write a whole number, such as 100; "
 }
 
 // flagHint returns "did you mean -NAME? " if fs has a flag that is spelled almost like arg, or else "".
