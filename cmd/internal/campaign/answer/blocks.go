@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -55,11 +56,15 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 	default:
 		stage := Stage{Stage: s.Item(last).Stages()[0]}
 		s.explain(&stage, 0, end)
-		b.Why = strings.TrimPrefix(stage.Cause, "its line never ran: ")
-		if b.Why == "its line never ran" { // the block may be only a part of that
+		switch {
+		case stage.Branch != nil:
+			b.Why = stage.Branch.String()
+		case stage.Cause == neverRan: // the block may be only a part of its line
 			b.Why = "no run has come to it"
+		default:
+			b.Why = stage.Cause
 		}
-		isInit := strings.Contains(b.Place, ".init: ")
+		isInit := revision.NamedPlace(b.Place) == "init"
 		b.AtStart = isInit || stage.Branch != nil && s.Code.withEarly(s.Description.Early).Obstacle(s.Code.Lines[end]...) == nil
 		a.Asked = a.Asked && !b.AtStart
 	}

@@ -99,6 +99,9 @@ func explainCondition(stage *Stage, subject string, index int) {
 	stage.Remedy = "add an operation or a setting that makes the condition true, or correct it"
 }
 
+// neverRan is the cause for a place of which nothing more is known.
+const neverRan = "its line never ran"
+
 // reorder is the remedy for a place that comes, but never at the right time.
 const reorder = "check the order of the stages, or add one that leads from the previous stage to this"
 
@@ -127,13 +130,13 @@ func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
 	countsAllVisits := k >= 0 && len(own.Conditions) >= len(a.Guard)
 	switch {
 	case stage.Branch != nil:
-		stage.Cause = "its line never ran: " + stage.Branch.String()
+		stage.Cause = neverRan + ": " + stage.Branch.String()
 	case index > 0 && !countsAllVisits:
-		stage.Cause, stage.Remedy = "its line never ran"+cover.After(index), reorder
+		stage.Cause, stage.Remedy = neverRan+cover.After(index), reorder
 	case hidesMisses:
-		stage.Cause = "its line never ran with its clause if true"
+		stage.Cause = neverRan + " with its clause if true"
 	default:
-		stage.Cause = "its line never ran"
+		stage.Cause = neverRan
 	}
 }
 
