@@ -100,6 +100,7 @@ func (prog *program) onlyEventsReach(d *annot.Directive) bool {
 	if !buildsEvents || buildsCluster || !prog.editable(d.Pos.Filename) {
 		return false
 	}
+	prog.cfg.lookedBeyond = true
 	hasCluster := false
 	err := filepath.WalkDir(prog.Main.Dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {

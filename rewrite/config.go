@@ -115,7 +115,7 @@ type planning struct {
 	// further sites, and so change the runs of stored scenarios.
 	guessedIn []string
 
-	lookedBeyond   bool            // a plan has read packages that the patterns do not import
+	lookedBeyond   bool            // a plan has read files that the patterns do not import
 	hasSuggestions bool            // a plan has had them among its sidecars
 	coupled        map[string]bool // by ID; see [program.couple]
 
