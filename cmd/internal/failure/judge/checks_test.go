@@ -44,6 +44,9 @@ func TestCheckIsGone(t *testing.T) {
 		`check "` + forbidden + `, gap"`:                  true,
 		"expect deleted\ncheck \"" + wire.ExitCheck + `"`: false,
 
+		`expect "` + forbidden + `, page N is torn"` + "\n" + `check "` + forbidden + `"`: false,
+		`check "` + forbidden + `"` + "\n" + `expect "` + forbidden + `, a gap"`:          true,
+
 		`expect "no loss: reworded"`:                 false,
 		`expect "no loss of acks"`:                   true,
 		`expect "key k1 is kept: reworded"`:          false,

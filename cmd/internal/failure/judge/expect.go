@@ -37,13 +37,13 @@ func expectNeedsCheck(s *scenario.Scenario) bool {
 
 // impliesCheck reports whether s expects a panic or a forbidden log line that one of the declared checks would report.
 func impliesCheck(s *scenario.Scenario, declared []string) bool {
-	if s.Check != "" {
+	if s.Check != "" && s.Check != wire.ForbiddenCheck { // that is the check of every forbidden text
 		return false
 	}
 	return slices.ContainsFunc(declared, func(check string) bool {
 		forbidden, isForbid := strings.CutPrefix(check, wire.ForbiddenCheck+", ")
 		if !isForbid {
-			return check == wire.ExitCheck && rules.ExpectsPanic(s)
+			return s.Check == "" && check == wire.ExitCheck && rules.ExpectsPanic(s)
 		}
 		return mayExpectForbidden(s, forbidden)
 	})
