@@ -112,6 +112,8 @@ func (w *writer) node(n ast.Node, parents []ast.Node) {
 		}
 	case *ast.CallExpr:
 		w.implicitAddress(n)
+		w.conversion(n)
+		w.decoding(n)
 	}
 }
 
@@ -326,35 +328,6 @@ func (w *writer) watchName(t *watch, at token.Pos) string {
 	}
 	p.linked[t] = true
 	return p.Prefix + t.alias()
-}
-
-// escape warns of a pointer to a field or to a part of it: what is written
-// through it goes unseen.
-func (w *writer) escape(e ast.Expr, pos token.Pos, how string) {
-	var missing []*watch
-	for _, t := range w.targets(ast.Unparen(e)) {
-		if t.base != ast.Unparen(e) { // the struct as a whole is no field
-			missing = append(missing, t.watch)
-		}
-	}
-	if len(missing) > 0 {
-		w.warn(pos, fmt.Sprintf(how, "a watched field of "+missing[0].typ), missing...)
-	}
-}
-
-// implicitAddress looks for a method of a field that may write it.
-func (w *writer) implicitAddress(call *ast.CallExpr) {
-	x, ok := ast.Unparen(call.Fun).(*ast.SelectorExpr)
-	if !ok {
-		return
-	}
-	s := w.info.Selections[x]
-	if s == nil || s.Kind() != types.MethodVal || gocode.Is[*types.Pointer](s.Recv()) || types.IsInterface(s.Recv()) {
-		return
-	}
-	if fn, ok := s.Obj().(*types.Func); ok && gocode.Is[*types.Pointer](fn.Signature().Recv().Type()) {
-		w.escape(x.X, x.Pos(), "a method is called with the address of %s: its writes are not seen")
-	}
 }
 
 // literal calls the watches of the fields that a composite literal sets: it

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/tools/go/types/typeutil"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // This file finds the variables that code writes. It follows calls, and variables that get one value. It does not
@@ -49,8 +50,6 @@ var (
 	container = regexp.MustCompile(`^\(?\*?(sync/atomic|sync\.Map|bytes\.Buffer|strings\.Builder|container/|math/big|slices\.Sort|maps\.)`)
 	// encoder matches the methods such as binary.BigEndian.PutUint64, which write their first argument.
 	encoder = regexp.MustCompile(`^\(encoding/binary\.\w+\)\.Put`)
-	// decoder matches the name of a function that fills its last parameter by reflection, if that has the type any.
-	decoder = regexp.MustCompile(`^(Decode|Read|Unmarshal|Scan|[FS]scan)`)
 	logger  = regexp.MustCompile(`(?i)logger|logging|\blog\.`)
 )
 
@@ -66,7 +65,7 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 			return operands[:1]
 		}
 	case *types.Func:
-		list = p.decodedInto(callee, call)
+		list = ordered.Filter(gocode.DecodedInto(p.Info, call), func(x ast.Expr) bool { return isReference(p.Info.TypeOf(x)) })
 		if callee.Pkg() == nil || p.code.isUtility(callee.Pkg().Path()) {
 			return list
 		}
@@ -84,20 +83,6 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 		}
 	}
 	return list
-}
-
-// decodedInto returns the arguments that a call of a function such as json.Unmarshal fills.
-func (p *Package) decodedInto(fn *types.Func, call *ast.CallExpr) []ast.Expr {
-	params := fn.Signature().Params()
-	last := params.Len() - 1
-	if last < 0 || last >= len(call.Args) || !decoder.MatchString(fn.Name()) {
-		return nil
-	}
-	if !slices.Contains([]string{"any", "interface{}"}, strings.TrimPrefix(params.At(last).Type().String(), "[]")) {
-		return nil
-	}
-	isValue := func(x ast.Expr) bool { return !isReference(p.Info.TypeOf(x)) }
-	return slices.DeleteFunc(slices.Clone(call.Args[last:]), isValue)
 }
 
 // mayMutate guesses by its name whether a function whose body is unknown writes its first operand.
