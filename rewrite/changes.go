@@ -47,6 +47,7 @@ func (prog *program) planChanges() error {
 			all = append(all, changedFile{f, prog.cfg.Before.Find(f.name, prog.Fset, f.ast, f.Src), false})
 		}
 	}
+	all = append(all, prog.uncoveredMethods()...)
 	for _, name := range prog.cfg.Aims {
 		if aim, err := prog.findAim(name); err == nil {
 			all = append(all, aim)
@@ -71,6 +72,46 @@ func (prog *program) planChanges() error {
 		}
 	}
 	return nil
+}
+
+// uncoveredMethods returns, as if they were new, the methods of embedded fields that calls now reach because a method
+// of the same name has been removed.
+func (prog *program) uncoveredMethods() (all []changedFile) {
+	seen := map[*ast.FuncDecl]bool{}
+	for _, p := range prog.pkgs {
+		for _, m := range prog.cfg.Before.RemovedMethods(p.Folder) {
+			prog.couple(p)
+			if f, fn := prog.promoted(p, m); fn != nil && !seen[fn] && prog.takesProbes(f) {
+				seen[fn] = true
+				all = append(all, changedFile{f, change.All(prog.Fset, fn, f.Src), false})
+			}
+		}
+	}
+	return all
+}
+
+// promoted returns the declaration of the method that a type of p has from an embedded field. It returns nil unless
+// that is in an instrumented package.
+func (prog *program) promoted(p *pkg, m change.Method) (*file, *ast.FuncDecl) {
+	if p.isRestored || p.Types.Scope().Lookup(m.Type) == nil {
+		return nil, nil
+	}
+	obj, path, _ := types.LookupFieldOrMethod(p.Types.Scope().Lookup(m.Type).Type(), true, p.Types, m.Name)
+	method, ok := obj.(*types.Func)
+	if isPromoted := ok && len(path) > 1 && method.Pkg() != nil; !isPromoted {
+		return nil, nil
+	}
+	home := prog.packageByPath(method.Pkg().Path())
+	if home == nil {
+		return nil, nil
+	}
+	prog.couple(home)
+	for _, f := range home.files {
+		if fn := gocode.Declaration([]*ast.File{f.ast}, home.TypesInfo, method.Origin()); fn != nil {
+			return f, fn
+		}
+	}
+	return nil, nil
 }
 
 // findAim returns a function as a change, or an error if the program does not have it.

@@ -1,18 +1,23 @@
 package change
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"go/ast"
+	"go/build"
 	"go/parser"
 	"go/token"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -79,11 +84,23 @@ func Of(ctx context.Context, base *revision.Base) (*Set, error) {
 			return nil, err
 		}
 		v := versions{parse(name, old), parse(name, now)}
+		if v.old != nil && v.now != nil && !isBuilt(ctx, name, old) && isBuilt(ctx, name, now) {
+			v.old = nil // its code is new to the program
+		}
 		s.files[name] = v
 		before, after = append(before, v.old.globals()...), append(after, v.now.globals()...)
 	}
 	s.renames = match(before, after)
 	return s, nil
+}
+
+// isBuilt reports whether the build constraints of a file hold.
+func isBuilt(ctx context.Context, name string, text []byte) bool {
+	c := build.Default
+	c.BuildTags = strings.Split(goenv.From(ctx).Flag("tags"), ",")
+	c.OpenFile = func(string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
+	matches, _ := c.MatchFile(filepath.Split(name)) // the go command reports a malformed constraint
+	return matches
 }
 
 // parse returns nil for a text with errors. The compiler reports those if they matter.
@@ -108,6 +125,33 @@ func (s *Set) earlier(name string) []unit {
 	for _, other := range slices.Sorted(maps.Keys(s.files)) {
 		if other != name && filepath.Dir(other) == filepath.Dir(name) && isTest(other) == isTest(name) {
 			list = append(list, s.files[other].old.units()...)
+		}
+	}
+	return list
+}
+
+// A Method is named as it is after the change.
+type Method struct{ Type, Name string }
+
+// RemovedMethods returns the methods that the package in a directory no longer has. The nil Set has none.
+func (s *Set) RemovedMethods(dir string) (removed []Method) {
+	if s == nil {
+		return nil
+	}
+	var kept []Method
+	for _, name := range slices.Sorted(maps.Keys(s.files)) {
+		if filepath.Dir(name) == dir && !isTest(name) {
+			removed = append(removed, s.methodsIn(s.files[name].old)...)
+			kept = append(kept, s.methodsIn(s.files[name].now)...)
+		}
+	}
+	return slices.DeleteFunc(removed, func(m Method) bool { return slices.Contains(kept, m) })
+}
+
+func (s *Set) methodsIn(file *source) (list []Method) {
+	for _, u := range file.units() {
+		if fn, ok := u.node.(*ast.FuncDecl); ok && fn.Recv.NumFields() == 1 {
+			list = append(list, Method{s.WithNewNames(annot.TypeName(fn.Recv.List[0].Type)), s.WithNewNames(fn.Name.Name)})
 		}
 	}
 	return list

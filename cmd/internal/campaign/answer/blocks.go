@@ -56,16 +56,16 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 	default:
 		stage := Stage{Stage: s.Item(last).Stages()[0]}
 		s.explain(&stage, 0, end)
+		b.AtStart = revision.NamedPlace(b.Place) == "init"
 		switch {
 		case stage.Branch != nil:
-			b.Why = stage.Branch.String()
+			obstacle := s.Code.withEarly(s.Description.Early).Obstacle(s.Code.Lines[end]...)
+			b.Why, b.AtStart = cmp.Or(obstacle, stage.Branch).String(), b.AtStart || obstacle == nil
 		case stage.Cause == neverRan: // the block may be only a part of its line
 			b.Why = "no run has come to it"
 		default:
 			b.Why = stage.Cause
 		}
-		isInit := revision.NamedPlace(b.Place) == "init"
-		b.AtStart = isInit || stage.Branch != nil && s.Code.withEarly(s.Description.Early).Obstacle(s.Code.Lines[end]...) == nil
 		a.Asked = a.Asked && !b.AtStart
 	}
 }
