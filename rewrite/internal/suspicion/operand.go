@@ -149,7 +149,8 @@ func (c *compiler) selector(pos token.Position, n *ast.SelectorExpr) operand {
 	if k := c.qualified(types.ExprString(n.X), n.Sel.Name); k != nil {
 		return c.literal(pos, k.Val())
 	}
-	return c.failAt(pos, "a stage sees no variables or fields: make it a value of the annotation", "%s is no constant", types.ExprString(n))
+	return c.failAt(pos, "make it a value of the annotation: a stage sees no variables, no fields, and only the packages that its places import",
+		"%s is no constant that the seq can see", types.ExprString(n))
 }
 
 func (c *compiler) unary(e *annot.Expr, n *ast.UnaryExpr) operand {
