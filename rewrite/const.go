@@ -56,17 +56,15 @@ func (prog *program) hasConstLines() bool {
 // changeConstants applies the const lines to packages that have their types, and checks the packages again. So all
 // else in the plan, such as the bounds of bins, sees the new values.
 func (prog *program) changeConstants(ctx context.Context, k *checker, loaded []*packages.Package) (lines []*constLine, err error) {
-	for _, s := range prog.sidecars {
-		for _, sp := range s.Packages {
-			p := ordered.Find(loaded, func(p *packages.Package) bool { return p.ID == sp.Path })
-			if p == nil {
-				continue // planSidecarPackage reports it
-			}
-			for _, c := range sp.Consts {
-				l := &constLine{Const: c, pkg: p}
-				l.err = l.resolve(lines)
-				lines = append(lines, l)
-			}
+	for _, sp := range prog.sidecarPackages() {
+		p := ordered.Find(loaded, func(p *packages.Package) bool { return p.ID == sp.Path })
+		if p == nil {
+			continue // planSidecarPackage reports it
+		}
+		for _, c := range sp.Consts {
+			l := &constLine{Const: c, pkg: p}
+			l.err = l.resolve(lines)
+			lines = append(lines, l)
 		}
 	}
 	valid := slices.DeleteFunc(slices.Clone(lines), func(l *constLine) bool { return l.err != nil || l.repeats })

@@ -179,7 +179,7 @@ func hashOf(write func(io.Writer)) string {
 }
 
 // store leaves the parts of a completed plan in the cache, and no others.
-func (prog *program) store() error {
+func (prog *program) store(m *Manifest) error {
 	c, r := prog.cfg, &prog.restored
 	if r.keys == nil {
 		return nil
@@ -202,7 +202,6 @@ func (prog *program) store() error {
 	case r.coupled != nil:
 		files[r.coupledKey] = nil
 	case hasAllCoupled && r.coupledKey != "" && !c.lookedBeyond:
-		m := prog.manifest()
 		data, err := json.Marshal(storedAnnotations{m.Annotations, m.Groups, m.Suspicions})
 		if err != nil {
 			return err

@@ -104,7 +104,7 @@ func (p *Plan) Write(ctx context.Context) error {
 	if err := files.Write(ctx); err != nil {
 		return err
 	}
-	return p.prog.store()
+	return p.prog.store(p.Manifest)
 }
 
 // Edits returns what Write has added to the files of the modules. It returns nil if that depends on

@@ -13,7 +13,7 @@ import (
 // planSidecars plans what the annotation files say. What they name must be
 // there: an annotation that lost its place is an error.
 func (prog *program) planSidecars() annot.Errors {
-	prog.couple(ordered.Filter(prog.all(), func(p *pkg) bool { return p.ForTest == "" && prog.hasSidecarLines(p.PkgPath) })...)
+	prog.couple(ordered.Filter(prog.all(), func(p *pkg) bool { return prog.hasSidecarLines(p.PkgPath) })...)
 	var errs annot.Errors
 	for _, s := range prog.sidecars {
 		if s.unused != "" {
@@ -60,7 +60,6 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	if !prog.links(sp.Path) {
 		return annot.Errors{prog.notImported(sp.Pos, "package "+sp.Path)}
 	}
-	prog.couple(p)
 	if p.outside() && len(sp.Replaces)+len(sp.Adds)+len(sp.Skips) > 0 {
 		return annot.Errors{annot.ErrorAt(sp.Pos, "edit the test files", "replace, add and skip do not reach into test files")}
 	}

@@ -69,20 +69,18 @@ func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
 // sidecarAnnotates reports whether a sidecar annotates a function or a type in a file of the package at path.
 func (prog *program) sidecarAnnotates(path, filename string) bool {
 	var names []string
-	for _, s := range prog.sidecars {
-		for _, sp := range s.Packages {
-			if sp.Path != path {
-				continue
-			}
-			for _, a := range sp.Anchors {
-				names = append(names, a.Func)
-			}
-			for _, a := range sp.After {
-				names = append(names, a.Func)
-			}
-			for _, w := range sp.Watches {
-				names = append(names, w.Type)
-			}
+	for _, sp := range prog.sidecarPackages() {
+		if sp.Path != path {
+			continue
+		}
+		for _, a := range sp.Anchors {
+			names = append(names, a.Func)
+		}
+		for _, a := range sp.After {
+			names = append(names, a.Func)
+		}
+		for _, w := range sp.Watches {
+			names = append(names, w.Type)
 		}
 	}
 	if len(names) == 0 {

@@ -7,6 +7,8 @@ import (
 	"go/types"
 	"slices"
 
+	"golang.org/x/tools/go/types/typeutil"
+
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
@@ -69,7 +71,11 @@ func (w *writer) conversion(call *ast.CallExpr) {
 
 // decoding warns of a call such as json.Unmarshal, which sets exported fields by reflection.
 func (w *writer) decoding(call *ast.CallExpr) {
-	for _, arg := range gocode.DecodedInto(w.info, call) {
+	fn, ok := typeutil.Callee(w.info, call).(*types.Func)
+	if !ok {
+		return
+	}
+	for _, arg := range gocode.DecodedInto(fn, call) {
 		missing := ordered.Filter(w.checks(), func(t *watch) bool {
 			return slices.ContainsFunc(t.fields, token.IsExported) && t.isDecodedWith(w.info.TypeOf(arg), map[types.Type]bool{})
 		})

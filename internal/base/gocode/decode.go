@@ -6,22 +6,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"golang.org/x/tools/go/types/typeutil"
 )
 
 // decoder matches the name of a function that fills its last parameter by reflection, if that has the type any.
 var decoder = regexp.MustCompile(`^(Decode|Read|Unmarshal|Scan|[FS]scan)`)
 
 // DecodedInto returns the arguments that a call of a function such as json.Unmarshal fills.
-func DecodedInto(info *types.Info, call *ast.CallExpr) []ast.Expr {
-	fn, ok := typeutil.Callee(info, call).(*types.Func)
-	if !ok || !decoder.MatchString(fn.Name()) {
-		return nil
-	}
+func DecodedInto(fn *types.Func, call *ast.CallExpr) []ast.Expr {
 	params := fn.Signature().Params()
 	last := params.Len() - 1
-	if last < 0 || last >= len(call.Args) {
+	if last < 0 || last >= len(call.Args) || !decoder.MatchString(fn.Name()) {
 		return nil
 	}
 	if !slices.Contains([]string{"any", "interface{}"}, strings.TrimPrefix(params.At(last).Type().String(), "[]")) {

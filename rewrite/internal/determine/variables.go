@@ -65,7 +65,7 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 			return operands[:1]
 		}
 	case *types.Func:
-		list = ordered.Filter(gocode.DecodedInto(p.Info, call), func(x ast.Expr) bool { return isReference(p.Info.TypeOf(x)) })
+		list = ordered.Filter(gocode.DecodedInto(callee, call), func(x ast.Expr) bool { return isReference(p.Info.TypeOf(x)) })
 		if callee.Pkg() == nil || p.code.isUtility(callee.Pkg().Path()) {
 			return list
 		}
