@@ -105,7 +105,7 @@ func (m *measurement) entrant(label string) (e entrant, err error) {
 // column returns the records of an entrant on some subjects.
 func (m *measurement) column(e entrant, subjects []runner.Subject, all runner.Records) figure.Column {
 	return figure.Column{Name: e.label, Goal: e.Goal, Records: all.Filter(func(r *runner.Record) bool {
-		selected := slices.ContainsFunc(subjects, func(s runner.Subject) bool { return s.Name == r.Subject })
+		selected := slices.ContainsFunc(subjects, func(s runner.Subject) bool { return s.Has(r) })
 		return selected && r.Arm == e.Name && e.first <= r.Seed && r.Seed < e.first+uint64(m.seeds)
 	})}
 }
@@ -198,10 +198,16 @@ func (m *measurement) records(ctx context.Context, subjects []runner.Subject, en
 	}
 	var jobs []runner.Job
 	for n := range uint64(m.seeds) {
+		hasJob := map[[2]string]bool{} // by subject and entrant; several subjects may share a campaign
 		for _, s := range subjects {
 			for _, e := range entrants {
-				if e.Fits(&s) {
-					jobs = append(jobs, runner.Job{Subject: e.Searches(s), Arm: e.Arm, Seed: e.first + n, Limit: m.LimitOf(e.Name)})
+				if !e.Fits(&s) {
+					continue
+				}
+				searched := e.Searches(s)
+				if key := [2]string{searched.Name, e.label}; !hasJob[key] {
+					hasJob[key] = true
+					jobs = append(jobs, runner.Job{Subject: searched, Arm: e.Arm, Seed: e.first + n, Limit: m.LimitOf(e.Name)})
 				}
 			}
 		}

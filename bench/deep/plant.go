@@ -20,7 +20,7 @@ const Dir = "bench/deep"
 // SimulatorDir is the directory of the specialized simulator within a copy.
 const SimulatorDir = "simulator"
 
-// Variable is the environment variable that names the bug to turn on.
+// Variable is the environment variable that names the bugs to turn on, with spaces between them.
 const Variable = "PLANTED_BUG"
 
 // A Library is a module with a harness of nodes.
@@ -97,11 +97,11 @@ var (
 // apply applies the rules, and adds a package named planted to the library. That package has a boolean variable for
 // each rule, which turns its bug on, and which replaces the word BUG in the rule's edits.
 func (l Library) apply(rules []mutant.Mutant, dir string) error {
-	switches := bytes.NewBufferString("package planted\n\nimport \"os\"\n\n")
+	switches := bytes.NewBufferString("package planted\n\nimport (\n\t\"os\"\n\t\"strings\"\n)\n\n")
 	importers := map[string]bool{}
 	for _, rule := range rules {
 		name := "Bug_" + strings.ReplaceAll(rule.Name, "-", "_")
-		fmt.Fprintf(switches, "var %s = os.Getenv(%q) == %q\n", name, Variable, rule.Name)
+		fmt.Fprintf(switches, "var %s = strings.Contains(\" \"+os.Getenv(%q)+\" \", %q)\n", name, Variable, " "+rule.Name+" ")
 		for i, e := range rule.Edits {
 			if bugWord.MatchString(e.Replace) {
 				rule.Edits[i].Replace = bugWord.ReplaceAllString(e.Replace, "planted."+name)

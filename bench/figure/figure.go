@@ -61,9 +61,9 @@ var Figures = []Figure{
 		list: deepSubjects("deep"), tables: (*report).deep,
 	},
 	{
-		Name: "suspicions", About: "deep bugs of etcd/raft, each with a suspicion as the goal",
-		Sets: []string{Suspected}, Arms: []string{runner.Random, "suspicion"}, Limit: seconds(20), Seeds: 10,
-		list: deepSubjects("suspicions"), tables: (*report).deep,
+		Name: "suspicions", About: "deep, real bugs of libraries, with general annotations and with a suspicion as the goal",
+		Sets: []string{Reported}, Optional: []string{Tuning, Spare}, Limit: seconds(30), Seeds: 10,
+		Arms: []string{runner.Random, runner.Default, "suspicion"}, list: suspectedSubjects, tables: (*report).deep,
 	},
 	{
 		Name: "liars", About: "bugs of HotStuff and dBFT that need a faulty node",

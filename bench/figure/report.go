@@ -22,7 +22,7 @@ type Column struct {
 
 // of returns the campaigns on one subject.
 func (c *Column) of(s *runner.Subject) runner.Records {
-	return c.Records.Filter(func(r *runner.Record) bool { return r.Subject == s.Name })
+	return c.Records.Filter(s.Has)
 }
 
 // A report is about some columns, of which the first is the base.
@@ -133,17 +133,21 @@ func distinct(records runner.Records, field func(*runner.Record) string) string 
 func (r *report) surprises() *table {
 	t := newTable("Failures that count as no find. The directory finds has the first timeline of each.",
 		"subject", "failure", "campaigns", "the first of them")
-	for _, s := range r.subjects {
-		campaigns := map[string][]string{} // by failure
-		for _, c := range r.columns {
-			for _, one := range c.of(&s) {
-				for _, text := range surprisesOf(&one) {
-					campaigns[text] = append(campaigns[text], fmt.Sprintf("%s, seed %d", c.Name, one.Seed))
-				}
+	campaigns := map[string]map[string][]string{} // by subject and failure
+	for _, c := range r.columns {
+		for _, one := range c.Records {
+			if campaigns[one.Subject] == nil {
+				campaigns[one.Subject] = map[string][]string{}
+			}
+			for _, text := range surprisesOf(&one) {
+				campaigns[one.Subject][text] = append(campaigns[one.Subject][text], fmt.Sprintf("%s, seed %d", c.Name, one.Seed))
 			}
 		}
-		for _, text := range slices.Sorted(maps.Keys(campaigns)) {
-			t.row(s.Name, text, len(campaigns[text]), campaigns[text][0])
+	}
+	for _, subject := range slices.Sorted(maps.Keys(campaigns)) {
+		for _, text := range slices.Sorted(maps.Keys(campaigns[subject])) {
+			met := campaigns[subject][text]
+			t.row(subject, text, len(met), met[0])
 		}
 	}
 	return t

@@ -41,7 +41,7 @@ var Arms = []Arm{
 	{Name: "gofuzz", About: "plain go test -fuzz", Engine: GoFuzz},
 	{Name: "afl", About: "AFL++ with IJON and ijongo's mutator", Engine: AFL},
 	{Name: "suspicion", About: "-goal with the suspicion about the bug", Aimed: true},
-	{Name: "suspicions", About: "default, with the suspicions about all bugs of the library", Aimed: true, Unfocused: true},
+	{Name: "unfocused", About: "default, with the suspicion about the bug", Aimed: true, Unfocused: true},
 	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
@@ -83,6 +83,8 @@ func (a *Arm) Searches(s Subject) Subject {
 		return *s.Specialized
 	case a.Aimed:
 		return *s.Aimed
+	case s.Shared != nil:
+		return *s.Shared
 	}
 	return s
 }

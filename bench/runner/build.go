@@ -37,7 +37,7 @@ func (j *Job) sidecars() (paths []string, err error) {
 	if paths = b.Sidecars; paths == nil {
 		paths, err = buildid.Sidecars(b.Dir)
 	}
-	return append([]string{}, paths...), err
+	return append(append([]string{}, paths...), b.Further...), err
 }
 
 // search returns what ijongo fuzz makes of the job's flags, for a build in dir.
@@ -95,7 +95,7 @@ func (j *Job) prepare(ctx context.Context, dir string) (*folder.Folder, error) {
 func (j *Job) identify() error {
 	binary, err := os.ReadFile(j.Config.Target.Binary)
 	subject, arm := j.Subject, j.Arm
-	subject.Control, subject.Specialized, subject.Aimed, arm.About = nil, nil, nil, "" // they change no run
+	subject.Control, subject.Specialized, subject.Shared, subject.Aimed, arm.About = nil, nil, nil, nil, "" // they change no run
 	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
 	return err
 }

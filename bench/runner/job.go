@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -49,8 +50,8 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	replays := &replays{Job: j, runner: process.NewRunner(c.Target, c.Timeout)}
-	defer replays.runner.Fresh()
+	replays := newReplays(j, c.Target, c.Timeout)
+	defer replays.close()
 	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
 	if j.Control.Binary != "" {
 		control := process.NewRunner(j.Control, c.Timeout)
@@ -94,11 +95,46 @@ func (j *Job) FindPath(bug string) string {
 type replays struct {
 	*Job
 	runner *process.Runner
-	last   *wire.Outcome // several bugs may fail the same check
+	alone  map[string]*process.Runner // for the bugs that have an Env
+	last   *wire.Outcome              // of runner, since several bugs may fail the same check
+}
+
+func newReplays(j *Job, target process.Target, timeout time.Duration) *replays {
+	r := &replays{Job: j, runner: process.NewRunner(target, timeout), alone: map[string]*process.Runner{}}
+	for _, b := range j.Subject.Bugs {
+		if b.Env != nil {
+			alone := target
+			alone.Env = slices.Concat(target.Env, b.Env) // the last value of a variable counts
+			r.alone[b.Name] = process.NewRunner(alone, timeout)
+		}
+	}
+	return r
+}
+
+func (r *replays) close() {
+	r.runner.Fresh()
+	for _, alone := range r.alone {
+		alone.Fresh()
+	}
 }
 
 // play replays an input with a timeline, and keeps both, so that a reader can check that it is the bug.
 func (r *replays) play(ctx context.Context, bug string, input []byte) (wire.Outcome, error) {
+	o, err := r.outcome(ctx, bug, input)
+	if err != nil || o.Ending == wire.OK {
+		return o, err
+	}
+	if err := os.MkdirAll(r.Finds, 0o755); err != nil {
+		return o, err
+	}
+	path, text := r.FindPath(bug), o.Text+"\n"+strings.Join(o.Timeline, "\n")+"\n"
+	return o, errors.Join(os.WriteFile(path+".input", input, 0o644), os.WriteFile(path+".txt", []byte(text), 0o644))
+}
+
+func (r *replays) outcome(ctx context.Context, bug string, input []byte) (wire.Outcome, error) {
+	if alone := r.alone[bug]; alone != nil {
+		return alone.Run(ctx, input, true)
+	}
 	if r.last == nil || !bytes.Equal(input, r.last.Input) {
 		o, err := r.runner.Run(ctx, input, true)
 		if err != nil {
@@ -106,9 +142,5 @@ func (r *replays) play(ctx context.Context, bug string, input []byte) (wire.Outc
 		}
 		r.last = &o
 	}
-	if err := os.MkdirAll(r.Finds, 0o755); err != nil {
-		return *r.last, err
-	}
-	path, text := r.FindPath(bug), r.last.Text+"\n"+strings.Join(r.last.Timeline, "\n")+"\n"
-	return *r.last, errors.Join(os.WriteFile(path+".input", input, 0o644), os.WriteFile(path+".txt", []byte(text), 0o644))
+	return *r.last, nil
 }

@@ -29,9 +29,13 @@ type Subject struct {
 
 	// Specialized is the subject in a simulator that was written for its library, or nil.
 	Specialized *Subject
-	// Aimed is the subject with suspicions in place of its annotations, or nil. Its Goal is the one about its bug.
+	// Shared is a subject that has other bugs beside this one's, or nil. One campaign on it then serves all of them.
+	Shared *Subject
+	// Aimed is the subject with a suspicion about its bug, or nil. That suspicion is its Goal.
 	Aimed *Subject
 	Goal  string
+	// Refining is the CPU time, in seconds, of the searches for earlier wordings of the goal. Each campaign is charged it.
+	Refining float64
 
 	Plain  bool // go test -fuzz can search it
 	Others bool // failures that are none of the bugs are recorded too; else the search skips them
@@ -50,12 +54,18 @@ func (s *Subject) control() *Subject {
 	return nil
 }
 
+// Has reports whether a record is of a campaign that has sought the subject's bugs.
+func (s *Subject) Has(r *Record) bool {
+	return r.Subject == s.Name || s.Shared != nil && r.Subject == s.Shared.Name
+}
+
 // A Build is the code of a subject.
 type Build struct {
 	Name       string // of its directory
 	Dir        string
 	With       []string // MODULE@VERSION
 	Sidecars   []string // without any, those in Dir
+	Further    []string // sidecars beside those
 	Instrument []string // further packages
 }
 
@@ -65,6 +75,9 @@ type Bug struct {
 	Failure  string // the text of the failure
 	Evidence string // a line of its timeline, or with (?s) several, where the text could have another cause
 	Absent   string // no line at the end of its timeline, likewise
+
+	// Env turns the subject's other bugs off, if it is not nil. A find has to replay with it.
+	Env []string
 
 	Change string // the rows of the cross of changes that it needs one of, or ""
 	Stages string // the file of its stages, or ""
@@ -91,6 +104,9 @@ func (b *Bug) Matches(o *wire.Outcome) bool {
 // lastLines is the end of a timeline.
 const lastLines = 100
 
+// notReplayed is the doubt about a replay that lacks the failure of the bug.
+const notReplayed = "did not replay"
+
 // Doubt says why a replay does not show the bug, or is empty if it does.
 func (b *Bug) Doubt(o *wire.Outcome) string {
 	has := func(lines []string, pattern string) bool {
@@ -98,7 +114,7 @@ func (b *Bug) Doubt(o *wire.Outcome) string {
 	}
 	switch {
 	case !b.Matches(o):
-		return "did not replay"
+		return notReplayed
 	case b.Evidence != "" && !has(o.Timeline, b.Evidence):
 		return "lacked its evidence"
 	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):

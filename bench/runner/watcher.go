@@ -64,7 +64,7 @@ func (w *watcher) receive(m wire.Message) {
 	if w.over {
 		return
 	}
-	w.Spent.CPU = cpu
+	w.Spent.CPU = cpu + w.subject.Refining
 	if w.Spent.exceeds(w.Limit) { // the runs since the last message do not count
 		w.Spent, w.over = w.Spent.within(w.Limit), true
 		return
@@ -121,10 +121,12 @@ func (w *watcher) classify(o *wire.Outcome) error {
 		if err != nil {
 			return fmt.Errorf("replaying %s: %w", b.Name, err)
 		}
-		if doubt != "" {
-			w.note("a failure like " + b.Name + " " + doubt)
-		} else {
+		mayBeOfAnother := b.Env != nil && doubt == notReplayed
+		switch {
+		case doubt == "":
 			w.Bugs[b.Name] = w.Spent
+		case !mayBeOfAnother:
+			w.note("a failure like " + b.Name + " " + doubt)
 		}
 	}
 	if alike {
