@@ -144,9 +144,21 @@ func stackIn(output *os.File) string {
 		}
 		if i := strings.LastIndex(string(text), "SIGQUIT: quit\n"); i >= 0 {
 			if stacks := crash.Stacks(string(text[i:])); len(stacks) > 1 { // the first is complete
-				return stacks[0]
+				return ifRunning(stacks[0])
 			}
 		}
 	}
 	return "(it does not say what)"
+}
+
+// betweenGoroutines stands for the stack of a process that was in the scheduler when it got SIGQUIT.
+const betweenGoroutines = "(at that moment it was between two goroutines; replay the run again to see one)"
+
+// ifRunning returns the first stack of a dump if its goroutine has a thread. If none has, the Go runtime begins with
+// the oldest goroutine, which only waits.
+func ifRunning(stack string) string {
+	if header, _, _ := strings.Cut(stack, "\n"); strings.Contains(header, " m=nil ") {
+		return betweenGoroutines
+	}
+	return stack
 }
