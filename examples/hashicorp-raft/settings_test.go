@@ -8,7 +8,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// settings are those of a run. The README describes them.
+// settings are those of a run. The search draws the first three of these, and -set chooses any of them:
+//
+//   - With log=wal, the log is in raft-wal v0.4.2 instead of bbolt.
+//   - With disks=failing, disks fill up or fail. That finds a bug of raft-wal v0.4.0,
+//     https://github.com/hashicorp/raft-wal/pull/32.
+//   - With operator=on, a client transfers leadership, and grants and revokes votes.
+//   - With snapshots=off, no snapshot is taken, which avoids the most frequent bug.
+//   - fsync=off and reads=local are planted bugs: lost writes, and stale reads.
+//   - With orders=scenarios, only scenarios call transfer, demote, promote and snapshot.
+//   - checks=data leaves out the checks of status_test.go, which were added for the survivors of ijongo mutants.
 type settings struct {
 	wal, failingDisks, operator     bool // that the search draws
 	noSnapshots, noSync, localReads bool // that only -set and scenarios choose

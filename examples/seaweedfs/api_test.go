@@ -1,4 +1,14 @@
 // Package seaweedfs searches two filers of SeaweedFS, which replicate their metadata to each other.
+//
+// The harness has these limits:
+//
+//   - Filers are not killed, since they would lose their log, https://github.com/seaweedfs/seaweedfs/issues/3224.
+//     The master and the volume server have no faults.
+//   - Writes go to one filer, since they may otherwise overtake each other,
+//     https://github.com/seaweedfs/seaweedfs/issues/7138. -set writers=both changes that. A filer still forwards a
+//     conditional write to the owner of its path.
+//   - It avoids two findings unless you add -set calls=early or -set entry=optional.
+//   - Files have no chunks and no hard links.
 package seaweedfs
 
 import (

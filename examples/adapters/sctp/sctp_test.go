@@ -1,4 +1,11 @@
 // Package sctp tests github.com/pion/sctp, which carries reliable and unreliable streams over datagrams.
+//
+// A search finds these failures:
+//
+//   - One lost packet ends the handshake.
+//   - EOF never comes.
+//   - BufferedAmount stays above 0.
+//   - A lossy stream blocks a reliable one.
 package sctp
 
 import (

@@ -1,4 +1,11 @@
 // Package seaweedfs tests github.com/seaweedfs/raft, which keeps real files and makes blocking calls.
+//
+// A search finds these failures:
+//
+//   - A term has two leaders.
+//   - The cluster stalls.
+//   - Overlapping snapshots panic.
+//   - A read beyond the end of the log panics.
 package seaweedfs
 
 import (

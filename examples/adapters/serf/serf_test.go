@@ -1,4 +1,9 @@
 // Package serf tests github.com/hashicorp/serf/serf, which gossips membership, tags and events.
+//
+// A search finds these failures:
+//
+//   - A removal is gossiped for ever.
+//   - A member that has come back stays "leaving".
 package serf
 
 import (

@@ -1,4 +1,11 @@
 // Package smux tests github.com/xtaci/smux, which carries many streams over one TCP connection.
+//
+// A search finds these failures:
+//
+//   - A Write that times out is sent all the same.
+//   - Two writers deadlock.
+//   - A read deadline drops a window update.
+//   - Data for a new stream is dropped.
 package smux
 
 import (
