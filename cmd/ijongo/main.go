@@ -3,6 +3,9 @@
 //
 // Run "ijongo help" for the commands, which docs/tutorial.md introduces. The exit code is 0 on success,
 // 1 if the code under test has failed, and 2 for an inconclusive result or any other error.
+//
+// To add a command, add a file like merge.go, a line in main.go, and a page in help.txt. A topic of the help is the
+// beginning of a reference page; see help_topics.go.
 package main
 
 import (

@@ -10,4 +10,49 @@
 //	build     instruments a package, and compiles its test binary
 //	project   reads the packages of the user
 //	flake     runs ordinary tests under many seeds
+//
+// # From a node to the report
+//
+// The first three steps happen in a worker, and their paths begin with runtime/. The others happen in the command,
+// and their paths begin with cmd/internal/.
+//
+//  1. Draw in internal/nodes/runner/search.go lets internal/nodes/strike draw a run. Its steps are copied to shared
+//     memory, so that they survive a crash.
+//  2. internal/nodes/environment plays the steps and makes the checks. A violated check calls World.fail in
+//     world.go. Then conclude in internal/nodes/runner/runner.go writes that into a run.Outcome.
+//  3. settle in tool/worker/runner.go makes a wire.Outcome of it, with the key by which failures are grouped.
+//     Worker.fail in tool/worker/worker.go sends it.
+//  4. campaign/worker.go receives the outcome, or sees the process die. Each step from here to the seventh ends in
+//     an event, which campaign/events.go passes to the next. campaign/suspects.go queues the run as a suspect.
+//  5. Decide in campaign/triage/triage.go reruns it in a fresh process. If it fails again, campaign/folder stores
+//     it. From here on it is a parsed scenario, in a repro.Input.
+//  6. campaign/refine/shrink.go shrinks it, and records its timeline. The table in failure/engine/kind.go leads to
+//     the shrinker of nodes, failure/shrink/nodes.go. If there are failures to tell apart, their causes are
+//     compared.
+//  7. campaign/report.go has campaign/answer answer the goals, and campaign/progress/verdict.go give the verdict.
+//  8. cmd/ijongo/fuzz.go hands the result to cmd/ijongo/reporter.go, which prints it. report/failure.go and
+//     report/nodes.go put the failure into words, and report/story draws its timeline.
+//
+// For a cluster, the first three steps are in search, player and driver of runtime/internal/clusters.
+//
+// Every command that later reruns the failure gets its verdict from failure/judge. A scenario runs with other
+// seeds, and with the changes of runtime/tool/neighbor. runtime/tool/scenario/rules turns those runs into the
+// verdict, for nodes also in plain go test.
+//
+// # Terms
+//
+// These terms occur in many packages, beside those of docs/reference/glossary.md:
+//
+//   - A campaign is a search, with its directory.
+//   - A cue is the part of a step that says when it acts, such as "after 1s".
+//   - An engine is the code that makes the runs of a search: of bytes, of nodes or of clusters.
+//   - A hold is a delay of a goroutine at a statement, in package flake and in a node.
+//   - An injection is a fault, a delay or calls at a visit of a state in a cluster. For nodes it is called a
+//     strike.
+//   - An oracle is a check, in package sim and in stored files.
+//   - A schedule is an input whose bytes are a list of events.
+//   - A target is, in package target, a fuzz function with its settings and its campaign directory. In package
+//     campaign it is the built test binary and the fuzz function in it.
+//   - A world is, for nodes, all that lies outside a node. In package flake it is the seed and the rates of delay
+//     and preemption of one run. In the runtime it is the functions through which annotations ask the simulator.
 package internal

@@ -159,6 +159,39 @@
 // In a process that hosts nodes, the detector sees only the library under test. It tells the library from ijongo and
 // the harness by the file names on the stack, and it forgets all accesses before each run (sim_race_node.go).
 //
+// # System calls
+//
+// Any call that is not listed here fails, with a message that names it and its caller. The list is generated from
+// the rows of package kernel.
+//
+//   - Simulated: accept accept4 access bind chdir chmod chown clock_getres clock_gettime clock_nanosleep close
+//     connect copy_file_range creat dup dup2 dup3 epoll_create epoll_create1 epoll_ctl epoll_pwait epoll_wait
+//     eventfd2 faccessat faccessat2 fallocate fchdir fchmod fchmodat fchmodat2 fchown fchownat fcntl fdatasync
+//     flistxattr flock fremovexattr fsetxattr fstat fstatfs fsync ftruncate futex futimesat get_mempolicy getcpu
+//     getcwd getdents getdents64 getegid geteuid getgid getgroups getpeername getpgid getpgrp getpid getppid
+//     getpriority getrandom getresgid getresuid getrlimit getrusage getsid getsockname getsockopt gettid
+//     gettimeofday getuid getxattr inotify_add_watch inotify_init inotify_init1 inotify_rm_watch ioctl kill lchown
+//     lgetxattr link linkat listen listxattr llistxattr lremovexattr lseek lsetxattr lstat membarrier memfd_create
+//     mkdir mkdirat mknod mknodat mmap mprotect mremap msync munmap nanosleep newfstatat open openat pidfd_open
+//     pipe pipe2 poll ppoll prctl pread64 preadv preadv2 prlimit64 pselect6 pwrite64 pwritev pwritev2 read readlink
+//     readlinkat readv recvfrom recvmmsg recvmsg removexattr rename renameat renameat2 rmdir sched_getaffinity
+//     sched_getparam sched_getscheduler sched_setaffinity sched_setscheduler select sendfile sendmmsg sendmsg
+//     sendto setpgid setpriority setrlimit setsid setsockopt setxattr shutdown socket socketpair splice stat statfs
+//     statx symlink symlinkat sync syncfs sysinfo tgkill time times tkill truncate uname unlink unlinkat utime
+//     utimensat utimes wait4 waitid write writev
+//   - Passed to Linux, as harmless: exit_group fadvise64 fgetxattr madvise mincore mlock mlock2 mlockall munlock
+//     munlockall readahead rt_sigaction rt_sigprocmask sched_get_priority_max sched_get_priority_min sched_yield
+//     sigaltstack sync_file_range umask
+//
+// To add a system call, give it a row in kernel/rows_*.go and run that package's tests with -update. A call that
+// takes a path also goes into sealed_test.go, and into the random sequences of fileoracle_calls_test.go.
+//
+// # A new release of Go
+//
+// Run "IJONGO_SLOW=1 go test ./internal/simulator" with it, and update the edits that no longer match (edit.go).
+// With -toolchains 'go1.27.0 go1.27.3' the tests also use those releases. Review new reads of the clock, record
+// them with -run TestReads -reads, and raise [NewestGo]. Until then users get a warning.
+//
 // # Environment
 //
 //	IJONGO_SEED=N      a decimal number below 2^64

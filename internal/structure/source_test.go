@@ -1,4 +1,11 @@
 // Package structure has only tests: the rules that the source of the repository follows.
+//
+// Among them are these:
+//
+//   - Imports run downwards.
+//   - The engines import what they have in common from runtime/internal/common, and never each other.
+//   - Outside the runtime, cmd/internal/failure/engine chooses between the engines.
+//   - Build settings travel in a goenv.Env, and never in the process's environment.
 package structure
 
 import (

@@ -91,13 +91,13 @@ func TestCallWithoutRowIsRefused(t *testing.T) {
 	}
 }
 
-// The manual lists the calls that are not refused.
-func TestManualListsCalls(t *testing.T) {
-	const page, begin, end = "../../../docs/reference/simulator.md", "<!-- calls -->\n", "<!-- end of calls -->"
-	before, rest, _ := strings.Cut(string(must[[]byte](t)(os.ReadFile(page))), begin)
+// The comment of package simulator lists the calls that are not refused.
+func TestDocListsCalls(t *testing.T) {
+	const file, begin, end = "../doc.go", "//   - Simulated:", "//\n// To add a system call"
+	before, rest, _ := strings.Cut(string(must[[]byte](t)(os.ReadFile(file))), begin)
 	_, after, found := strings.Cut(rest, end)
 	if !found {
-		t.Fatalf("%s lacks the marks %q and %q", page, begin, end)
+		t.Fatalf("%s lacks the marks %q and %q", file, begin, end)
 	}
 	names := map[support][]string{}
 	for _, r := range slices.Concat(allRows()...) {
@@ -105,13 +105,13 @@ func TestManualListsCalls(t *testing.T) {
 	}
 	paragraph := func(line string, names []string) (text string) {
 		for _, name := range slices.Sorted(slices.Values(names)) {
-			if len(line)+len(name) >= 119 {
-				text, line = text+line+"\n", " "
+			if len(line)+len(name) >= 116 {
+				text, line = text+line+"\n", "//    "
 			}
 			line += " " + name
 		}
 		return text + line + "\n"
 	}
-	list := paragraph("- **Simulated:**", names[simulated]) + paragraph("- **Passed to Linux, as harmless:**", names[harmless])
-	generated(t, page, before+begin+list+end+after)
+	list := paragraph(begin, names[simulated]) + paragraph("//   - Passed to Linux, as harmless:", names[harmless])
+	generated(t, file, before+list+end+after)
 }
