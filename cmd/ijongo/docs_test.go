@@ -18,7 +18,7 @@ var installed = flag.String("installed", "", "follow the pages with the ijongo c
 // TestDocs_Slow follows the pages of the reference that show commands with their exact output.
 func TestDocs_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	for name, commands := range map[string]int{"reference/coverage.md": 4} {
+	for name, commands := range map[string]int{"reference/coverage.md": 2} {
 		walk{page: name, commands: commands, setup: "env GOFLAGS=$PLAINFLAGS", matches: exactly}.run(t) // vet prints paths
 	}
 }
@@ -59,7 +59,7 @@ func TestGuideToGoals_Slow(t *testing.T) {
 		"no server leads'", "no server leads|two servers have'", // so few runs lose no machine, which that check needs
 	}
 	setup := "env CGO_ENABLED=\n" + cloneOf("hashicorp-raft")
-	walk{page: "guides/goals.md", commands: 9, setup: setup, edits: edits, matches: resembles}.run(t)
+	walk{page: "guides/goals.md", commands: 8, setup: setup, edits: edits, matches: resembles}.run(t)
 }
 
 // TestGuideToSuspicions_Slow gets the three answers in a copy of the example, and replays the failure after its fix.

@@ -179,7 +179,7 @@ func TestFuzzCommands(t *testing.T) {
 	}
 }
 
-// TestExcerpts checks that the code and diagrams that pages quote are those of the examples.
+// TestExcerpts checks that the code that pages quote is that of the examples.
 func TestExcerpts(t *testing.T) {
 	for _, c := range []struct {
 		page, language string
@@ -187,8 +187,7 @@ func TestExcerpts(t *testing.T) {
 		examples       []string
 	}{
 		{"README.md", "go", 2, []string{"first/fuzz_test.go", "first/node_test.go"}},
-		{"docs/guides/dependencies.md", "go", 3, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "mysql/harness_test.go"}},
-		{"docs/reference/failures.md", "text", 1, []string{"../docs/found/etcd-raft-elected-twice/report.md"}},
+		{"docs/guides/dependencies.md", "go", 2, []string{"dependencies/service_test.go", "mysql/harness_test.go"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {

@@ -12,7 +12,8 @@
 //
 // A search of bytes or nodes adds a reading for each annotation without bins: the record of a max,
 // or the values of a set. A struct appears as its type and a hash. A reading begins again when the
-// text of its annotation changes. Readings are part of no percentage.
+// text of its annotation changes. Readings are part of no percentage. A reading is over all keys
+// and contexts, and has the first 256 values of a set.
 //
 // # Automatic crosses
 //
@@ -42,6 +43,9 @@
 // A situation or fault that no run has had is not a hole, because the harness may rule it out. After
 // a change of the code, a cross keeps only the bins that the search meets again, so that a removed
 // operation leaves no holes.
+//
+// A bin of an automatic cross is hit by a request that has succeeded, or by a fault. The search gives up a hole
+// after several tries, for example because nothing creates what the operation needs.
 //
 // # Files
 //

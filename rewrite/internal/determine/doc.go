@@ -28,6 +28,22 @@
 // knows the reads of a later release. A function that reads only the clock, or of which the analysis is unsure, is
 // named only once runs differ, or as a doubt if a failure needs no step.
 //
+// With package nodes, there are these further edits:
+//
+//   - A generator with a constant seed keeps its numbers, and each node has a copy, which a crash does not reset.
+//   - expvar.NewInt and its like do not panic in a node if the name exists.
+//   - A statement that only formats numbers and strings for a log.Logger on io.Discard is skipped.
+//
+// A generator that was made before the run, or is kept for later runs, draws from the input.
+//
+// Without package nodes, time.Sleep waits until other goroutines block, and for timers only if it lasts at most a
+// second. A goroutine in the background really sleeps. The clock starts in 2025 or 2100, and each reading takes up
+// to 2 µs.
+//
+// A loop over a map sorts all keys, even if it takes only the first.
+//
+// Code of a utility or of an indirect dependency that stays real may be named only once runs differ.
+//
 // # What nodes share
 //
 // A node gets a copy of a variable's first value, or evaluates the initializer again. A sync.Once runs again for each

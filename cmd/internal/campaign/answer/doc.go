@@ -6,4 +6,14 @@
 //
 // For a stage that no run has passed, the bins say which condition was never true. If its line never ran, the edges and
 // the source say which branch has kept the runs from it.
+//
+// A stage is also blocked if its place comes but not while an attempt waits for it, if a forbidden place comes
+// first, or if it is an event of the world that never came. The report then says whether the harness allows that
+// event.
+//
+// The nearest run has passed most stages, and then most parts of the next condition. Among equals it is one that
+// passes, and then the shortest.
+//
+// The report names what the furthest runs share, or all lack. It leaves out what as many arbitrary runs would share
+// once in a thousand times. For that, the variations of one run count as one.
 package answer

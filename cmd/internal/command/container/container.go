@@ -1,5 +1,17 @@
 // Package container writes the command that runs ijongo in a Linux container, for a host that
 // has no simulator.
+//
+// The container starts as root and then takes the user's ID. Ctrl-C works as usual, and the volume ijongo-UID keeps
+// ijongo and the build cache. The container gets:
+//
+//   - the modules and the workspace that the command works on, the module cache, and each output that the command
+//     names;
+//   - read-only, their repository, the directories that replace modules, and each file that the command reads;
+//   - the user's Go settings, and by name the variables that ijongo or those modules read;
+//   - the AWS_ variables and, read-only, ~/.aws, if the command names a bucket.
+//
+// It gets neither the whole home directory nor system directories such as /etc. Docker may reorder the lines of
+// standard output and standard error.
 package container
 
 import (

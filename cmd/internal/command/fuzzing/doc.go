@@ -16,6 +16,13 @@
 // [Search.Review] is the search of -changed. It skips the functions that link none of the change, and gives most of the
 // time to those that reach it. It goes on after a failure that the base has too, and adds up the answers of all turns.
 //
+// If several functions link the change, they share the first fifth of the time, and those that have reached a block
+// share the rest. So does a function that alone links some block.
+//
+// The search leaves a tenth of -time plus five seconds for the base, but at most a quarter: with -time 10m it stops
+// after 8m55s. With -keep-going it always leaves a quarter. The search of the base makes twice as many runs if the
+// time allows.
+//
 // # Known failures of ordinary fuzz functions
 //
 // For a panic or a Fatal, the pattern of -known sees the last message and the failure's key. Go does not tell

@@ -11,6 +11,11 @@
 // worker, so a seed gives the same verdicts on any machine and in any order. That is why they can be stored one
 // by one, for a session that resumes and for shards.
 //
+// The command resumes until the code, the harness, its testdata, a setting or ijongo changes.
+//
+// A name in testdata/harmless.txt, beside the harness, has a hash of the mutant's statement, so it stays valid
+// while other code is edited. The command reports a line that no longer applies.
+//
 // # JSON
 //
 // With -json, the object of the type "mutants" has Score and NeedFault, each with Percent, Low and High. Each of

@@ -6,4 +6,8 @@
 // One failing run proves that the base has the failure. A run that passes proves little, because any edit changes what
 // the same steps do. So a failure is called new only after the runs of a regression test have passed, and after a
 // search of the base, aimed at the same functions, has not found its key either.
+//
+// The base also counts as passing those runs if it lacks the code that they wait for. A failure is not known to be
+// new if the base does not build or lacks the check, if there is no time, or if the base fails with the same check
+// in other runs.
 package origin

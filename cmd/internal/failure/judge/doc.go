@@ -36,6 +36,9 @@
 // Each annotation, each call of Forbid and each check of a workload counts by itself. The build finds the names in
 // calls of Violated. If such a name is a variable, the other strings of the harness count as names too.
 //
+// A name that is passed to Violated has to be in the source, at least as a format. Without a line "check", the
+// expected text has to be a part of a check's name or of a cluster's error message.
+//
 // Without a line "check", a cluster's expected text is looked up only if the scenario has a line "fails" or "run".
 // Bundles and ijongo bisect assume that any message exists.
 package judge

@@ -34,6 +34,12 @@
 //	timers       the servers' timers of at least four seconds that no outage has outlasted; the code
 //	             that handles their expiry may be untested
 //
+// In the row "states", "crashes 7 (5 of 5 values)" means that seven faults came at the annotation crashes, and that
+// each of its values had one.
+//
+// A final check reads a server if any reply comes during the check, even an error, in more than one run of twenty.
+// A check that looks only at memory reads no server.
+//
 // An operation changes state if servers write to their disks for at least a third of its successes. If the
 // simulator cannot follow requests to the disk, the search goes by the messages between servers, or else counts
 // every operation.

@@ -24,4 +24,11 @@
 //	             1   2   3
 //	4  tick      │   │   ○   ticks 8 times ⇒ Leader of term 2
 //	5  deliver   │◄──┼───┤   MsgApp Term:2 ⇒ Follower of term 2, leader 3
+//
+// A row such as "passes stage 2 of 3 of votesTwice: start on n" marks the furthest attempt of a suspicion. A run
+// marks up to three suspicions that it has completed or that were sought, or else the one in which it got furthest.
+// For nodes, the message that has passed a stage is never folded, nor is the one that has caused it.
+//
+// The rows of a harness with its own events have the rate at which random continuations fail. Between two similar
+// rates, the earlier one is repeated unmeasured.
 package story
