@@ -100,10 +100,11 @@ func checkAlternation(t *testing.T, byCost []Bug) {
 	}
 }
 
+var releaseOrFix = regexp.MustCompile(`^(in v\d+\.\d+\.\d+|fixed in [0-9a-f]{7})$`)
+
 func TestRealTable(t *testing.T) {
 	bugs := slices.DeleteFunc(bugsOf(t, "real"), func(b Bug) bool { return b.Set == "spare" })
 	slices.SortFunc(bugs, byCost)
-	releaseOrFix := regexp.MustCompile(`^(in v\d+\.\d+\.\d+|fixed in [0-9a-f]{7})$`)
 	sizes := map[string]int{}
 	for _, b := range bugs {
 		sizes[b.Set]++
@@ -132,6 +133,34 @@ func TestRealTable(t *testing.T) {
 	}
 	if len(sizes) != 2 || sizes["tuning"] < 12 || sizes["reported"] < 12 || libraries < 6 {
 		t.Errorf("bugs by set: %v, of %d libraries; want at least 12 in each half, of 6 libraries", sizes, libraries)
+	}
+}
+
+func TestSuspicionsTable(t *testing.T) {
+	isInOtherFigure := map[string]bool{}
+	for _, b := range slices.Concat(bugsOf(t, "real"), bugsOf(t, "deep"), bugsOf(t, "liars"), bugsOf(t, "informed")) {
+		isInOtherFigure[b.Name] = true
+	}
+	bugs := slices.DeleteFunc(bugsOf(t, "suspicions"), func(b Bug) bool { return b.Set == "spare" })
+	sizes := map[string]int{}
+	for _, b := range bugs {
+		sizes[b.Set]++
+		if b.Random.CPU < 120 || b.Random.Finds > 0 {
+			t.Errorf("%s has the screening %+v, want two CPU minutes without a find", b.Name, b.Random)
+		}
+		if !releaseOrFix.MatchString(b.Source) || !b.HasRule || !b.hasWitness() {
+			t.Errorf("%s lacks a release or a fix, a rule or a witness", b.Name)
+		}
+		if b.Set == "reported" && isInOtherFigure[b.Name] {
+			t.Errorf("%s is reported, but the search may have been tuned on it", b.Name)
+		}
+		if _, err := os.Stat(filepath.Join("suspicions", b.Name, "report.txt")); err != nil {
+			t.Error(err)
+		}
+	}
+	libraries := len(ordered.Groups(bugs, func(b Bug) string { return b.Library.Module }))
+	if len(sizes) != 2 || sizes["tuning"] < 8 || sizes["reported"] < 8 || libraries < 5 {
+		t.Errorf("bugs by set: %v, of %d libraries; want at least 8 in each half, of 5 libraries", sizes, libraries)
 	}
 }
 
@@ -190,7 +219,8 @@ func TestWitnesses(t *testing.T) {
 	if *witnesses == "" {
 		t.Skip("builds the libraries (add -witnesses PATH)")
 	}
-	all := slices.Concat(bugsOf(t, "real"), bugsOf(t, "deep"))
+	// The figure suspicions comes first, because it has a rule for a bug that real identifies by a pattern.
+	all := slices.Concat(bugsOf(t, "suspicions"), bugsOf(t, "real"), bugsOf(t, "deep"))
 	seen := map[string]bool{}
 	all = slices.DeleteFunc(all, func(b Bug) bool { // the tests of the tables say which bugs need a witness
 		isRepeated := seen[b.Name]

@@ -3,7 +3,7 @@
 // FIGURE.tsv has a row for each [Bug] of a figure, and libraries.tsv one for each [Library].
 //
 // LIBRARY.rules has the bugs of a library, in the format of package mutant. A build costs more than a search, so all
-// rules are applied to one copy, in their order, and the variable PLANTED_BUG=NAME turns one bug on:
+// rules are applied to one copy, in their order, and the variable PLANTED_BUG names the bugs that are on:
 //
 //	mutant no-log-check-before-vote
 //	file library/raft.go
@@ -46,6 +46,22 @@
 // only up to the arm's limit.
 //
 // # The figure suspicions
+//
+// Each bug is in a release, or is a public fix reverted, and has a rule and a witness. Random search has not found it
+// with the seeds 1 and 2, in 60 CPU seconds each. Bugs that another figure has are in the set tuning. Of the others,
+// those whose names have the smallest SHA-256 make up the set reported. Random bytes were not screened, because they
+// are slower than random steps in the figure real.
+//
+// The bugs of a set that have the same library and settings share their campaigns, as in Magma. All are on, and a
+// failure counts for a bug if it replays with that bug alone, and not without it.
+//
+// The arm suspicion has one bug on, and seeks the goal "suspected" of a further sidecar. A model wrote that sidecar from
+// suspicions/NAME/report.txt, the faulty source and the harness. It saw neither the fix nor a scenario, but may have
+// met a public bug in its training. Its wordings are 1.ijon to at most 4.ijon in that directory. Before each refinement
+// it saw the funnel of a search of five CPU seconds. The arm uses the last wording, and each of its campaigns is charged
+// the time of those searches.
+//
+// # The figure informed
 //
 // The arm suspicion has suspicions/LIBRARY.ijon in place of the annotations, and seeks the goal that is named after the
 // bug. The head of that file says what its author knew. The search was tuned on all of these bugs, with other seeds. An

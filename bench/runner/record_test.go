@@ -80,6 +80,31 @@ func TestWatcherAsksTheControl(t *testing.T) {
 	}
 }
 
+// In a shared campaign, a failure counts for the bug with which alone it replays.
+func TestWatcherTellsSharedBugsApart(t *testing.T) {
+	w := watch([]Bug{{Name: "A", Env: []string{"BUG=A"}}, {Name: "B", Env: []string{"BUG=B"}}})
+	w.replay = func(bug string, input []byte) (wire.Outcome, error) {
+		if bug == string(input) {
+			return wire.Outcome{Ending: wire.Violated}, nil
+		}
+		return wire.Outcome{Ending: wire.OK}, nil
+	}
+	w.receive(failure(1, "lost", "B"))
+	if w.Found("A") || !w.Found("B") || w.over || len(w.Notes) > 0 {
+		t.Errorf("%+v", w.Record)
+	}
+}
+
+func TestWatcherChargesRefining(t *testing.T) {
+	w := watch([]Bug{{Name: "A"}, {Name: "B", Failure: "late"}})
+	w.subject.Refining = 10
+	w.receive(failure(1, "early", "early"))
+	w.receive(failure(55, "late", "late"))
+	if w.UntilBug("A") != (Until{CPU: 11}) || w.UntilBug("B") != (Until{Cost{CPU: 60}, true}) {
+		t.Errorf("%+v", w.Record)
+	}
+}
+
 func TestWatcherKeepsOtherFailures(t *testing.T) {
 	w := watch([]Bug{{Name: "A", Failure: "stale"}}, failure(1, "panic", "panic"), failure(2, "panic", "panic"))
 	if want := []Other{{"panic", Visits{Cost{CPU: 1}, 2}}}; w.over || !slices.Equal(w.Others, want) {

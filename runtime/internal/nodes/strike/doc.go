@@ -64,7 +64,7 @@
 //     same call has queued. Stalling at the visit reaches such bugs more often, but has not been shown to find them sooner.
 //   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
 //     shown to find bugs sooner.
-//   - In a climb, restarts, edits and repetitions gain most on the figure suspicions of bench. Learning and margins
+//   - In a climb, restarts, edits and repetitions gain most on the figure informed of bench. Learning and margins
 //     gain nothing there. They are for a stage that needs several settings, and for a quantity that builds up.
 //   - Favoring the settings with which a suspicion has seldom held finds bugs no sooner, nor do longer runs after the
 //     last stage. A further stage that names the harm does.

@@ -139,7 +139,7 @@ const (
 )
 
 // These numbers shape the search for suspicions; see climb.go, ascent.go and leads.go. They were tuned on the figure
-// suspicions of bench, with seeds that it does not report.
+// informed of bench, with seeds that it does not report.
 const (
 	// The shares of the tasks that go to climbs. The other runs ignore the stages.
 	goalClimbingShare  = 0.85
