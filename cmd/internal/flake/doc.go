@@ -26,6 +26,8 @@
 //
 // # Tests that affect each other
 //
+// Tests that pass alone are then run together in one process, shuffled and with t.Parallel in effect.
+//
 // A test that changes files outside TMPDIR does not run at the same time as other tests of its package. For the
 // runs of several tests in one process, a large package is split into groups of at most 500 tests, and tests in
 // different groups never run together.

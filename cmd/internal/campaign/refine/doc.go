@@ -23,6 +23,8 @@
 // or another way to reach the earlier failure, whose scenario it replaces if it is clearly better. As long as this
 // finds nothing new, up to 31 runs are skipped between two that are examined.
 //
+// The time for examining the runs of a known scenario is limited (share.go).
+//
 // Failures of different checks are never one. Runs that end their process are told apart by their keys alone. With
 // [Config.Unminimized], or if the first failure is left to another campaign ([Config.MayShrink]), runs are told apart
 // by their keys and messages.

@@ -20,6 +20,8 @@
 //
 // Failures are grouped by key. That is the violated check, or what package death makes of a crash.
 //
+// A stored failure or a committed scenario keeps its name, and is never overwritten by a failure with another cause.
+//
 // A failure of a cluster never replaces a stored failure or a scenario in testdata. If an earlier
 // failure with the same key still fails, the campaign reports it, and compares the new run with it.
 // Otherwise the new failure gets a different name.

@@ -37,6 +37,10 @@
 //	cluster_haste.go    gives candidates less time to recover, and confirms results with all of it
 //	passes.go           counts what each kind of edit costs and gains, and tries the best ones first
 //
+// The rate of a scenario is the share of seeds with which it fails. A change to the code acts much like a new seed,
+// so a scenario with a low rate soon stops finding its bug. Shrinking therefore also raises the rate, for example by
+// waiting for a state instead of a time.
+//
 // The search keeps to the faults that the harness lets a search choose, unless the input does not. Its runs are bounded
 // and have fixed seeds: without a deadline the result depends only on the input and the number of lanes.
 //
