@@ -59,7 +59,8 @@
 // suspicions/NAME/report.txt, the faulty source and the harness. It saw neither the fix nor a scenario, but may have
 // met a public bug in its training. Its wordings are 1.ijon to at most 4.ijon in that directory. Before each refinement
 // it saw the funnel of a search of five CPU seconds. The arm uses the last wording, and each of its campaigns is charged
-// the time of those searches.
+// the time of those searches. The suspicions have only their first wordings, which no search has tried, so the manual
+// has no result of this figure.
 //
 // # The figure informed
 //
