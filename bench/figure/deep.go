@@ -131,7 +131,7 @@ func (r *report) deep() []*table {
 		}
 		t.row(speedups...)
 	}
-	return []*table{t}
+	return []*table{t, r.funnels()}
 }
 
 // bestBase returns the first column. If that is a random search, it returns the fastest random search on the subjects.

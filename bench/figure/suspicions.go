@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -66,4 +67,32 @@ func sharedBy(subjects []runner.Subject) *runner.Subject {
 	shared.Name = library + ": " + strings.Join(append([]string{"set " + shared.Set}, shared.Settings...), ", ")
 	shared.Env = []string{deep.Variable + "=" + strings.Join(names, " ")}
 	return &shared
+}
+
+// funnels has the stages of each suspicion with which some campaign has missed its bug.
+func (r *report) funnels() *table {
+	t := newTable("Funnels of the campaigns without a find: how many passed each stage, with how many runs, and why one got no further.",
+		"bug", "arm", "stage", "campaigns", "runs", "why")
+	for _, s := range r.subjects {
+		for _, c := range r.columns {
+			misses := c.of(&s).Filter(func(r *runner.Record) bool { return len(r.Funnel) > 0 && !r.Found(s.Bugs[0].Name) })
+			if len(misses) == 0 {
+				continue
+			}
+			// With -report, some records may be of another wording.
+			misses = misses.Filter(func(r *runner.Record) bool { return r.Setup == misses[0].Setup })
+			for i, stage := range misses[0].Funnel {
+				campaigns, runs, why := 0, uint64(0), ""
+				for _, miss := range misses {
+					passes := miss.Funnel[i]
+					runs, why = runs+passes.Runs, cmp.Or(why, passes.Why)
+					if passes.Runs > 0 {
+						campaigns++
+					}
+				}
+				t.row(s.Bugs[0].Name, c.Name, stage.Stage, outOf(campaigns, len(misses)), runs, why)
+			}
+		}
+	}
+	return t
 }

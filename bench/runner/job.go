@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -81,6 +83,11 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	}
 	if j.Subject.Others {
 		w.noteAside(result.Aside)
+	}
+	for _, a := range result.Answers {
+		if j.Arm.Aimed && a.Name == j.Subject.Goal {
+			w.Funnel = ordered.Map(a.Stages, func(s answer.Stage) Passes { return Passes{s.Text, s.Runs, s.Why} })
+		}
 	}
 	return &w.Record, nil
 }

@@ -58,6 +58,7 @@ type Record struct {
 	Others []Other           `json:",omitempty"`
 	Notes  []string          `json:",omitempty"` // on failures that were not credited
 	Effort *Effort           `json:",omitempty"`
+	Funnel []Passes          `json:",omitempty"` // of the suspicion that it has sought, by stage
 
 	// These CPU seconds check the accounting, since the search reports its own time.
 	Charged float64 // the last that it has reported
@@ -69,6 +70,13 @@ type Record struct {
 type Visits struct {
 	First Cost   // until the end of the first of them
 	Runs  uint64 // of those in Spent
+}
+
+// Passes say how many runs have passed a stage of a suspicion.
+type Passes struct {
+	Stage string
+	Runs  uint64
+	Why   string `json:",omitempty"` // if it is the first stage that none has passed
 }
 
 // An Other is a failure that is none of the subject's bugs.
