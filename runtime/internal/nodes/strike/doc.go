@@ -5,7 +5,7 @@
 // as a trigger, and replays without the search.
 //
 // Start reading at [Search.Run]. Each run has a mixture of random steps (mixture.go), which is all that the search
-// has without annotations. Most runs also strike (strike.go), with the actions of action.go. The chance of a strike
+// has without annotations. Other runs strike (strike.go), with the actions of action.go. The chance of a strike
 // is inversely proportional to how often earlier runs have visited the state. So a heartbeat is left alone, while an
 // election is interrupted again and again.
 //
@@ -17,6 +17,8 @@
 // (liebook.go), and keeps twins apart (twins.go).
 //
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
+//
+// Random runs, striking runs and runs from a way share the time by their cost and their yield of rare states (budget.go).
 //
 // Suspicions have a search of their own, which gets most runs if there are any; see below.
 //
@@ -59,11 +61,12 @@
 //     Leaving a fault in place, and aiming the next calls at its node, may gain a fifth, which was not significant.
 //   - Many runs repeat a few favorite actions, because real bugs often need the same operation or fault twice.
 //   - Runs are short, because a bug is no more likely late in a run than early. Still shorter runs gain nothing.
-//   - A run that strikes costs more than a random one. For a bug whose steps need no exact moment, that is a pure loss.
+//   - Some bugs need no exact moment, and strikes hardly find them. So random runs keep a large share. Adding a few
+//     strikes to such runs finds fewer bugs in a CPU second than either kind does alone.
 //   - Outside a climb, a strike at a state stalls a callback only once the node has returned, so it misses work that the
 //     same call has queued. Stalling at the visit reaches such bugs more often, but has not been shown to find them sooner.
-//   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
-//     shown to find bugs sooner.
+//   - A run from a short way, or with the settings and mixture of a way, fails twice as often in a CPU second as a random
+//     run. A run from a long way fails half as often.
 //   - In a climb, restarts, edits and repetitions gain most on the figure informed of bench. Learning and margins
 //     gain nothing there. They are for a stage that needs several settings, and for a quantity that builds up.
 //   - Favoring the settings with which a suspicion has seldom held finds bugs no sooner, nor do longer runs after the

@@ -55,7 +55,8 @@ const (
 
 // drawMixture chooses among three types of run. A striking run acts at the visits of states. A noisy run has many
 // random faults. A calm run mostly lets time pass, so that the protocol advances between its random actions.
-func (s *Search) drawMixture() mixture {
+// Strikes is the chance of a striking run, once the search knows a state.
+func (s *Search) drawMixture(strikes float64) mixture {
 	m := mixture{
 		timed:    true,
 		hasty:    s.chance(hastyShare),
@@ -65,7 +66,7 @@ func (s *Search) drawMixture() mixture {
 	style := style{ordering: oneOf(s.random, 0, 0.3), faults: calmFaults, repairs: calmFaults}
 	knowsStates := s.visits > 0
 	switch {
-	case knowsStates && s.chance(strikingShare): // a striking run
+	case knowsStates && s.chance(strikes): // a striking run
 		m.strikeRate = s.logUniform(leastStrikes, mostStrikes)
 		if s.seeksStates() {
 			m.strikeRate *= goalStrikes

@@ -35,6 +35,8 @@ type Search struct {
 	lies                        lieBook
 	mildTasks                   int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
 
+	budget budget
+
 	climbs          []*climb // by the index of their suspicion; nil for one that is not sought
 	climbingShare   float64  // of the tasks
 	played, climbed float64  // the tasks of all runs, and of the runs of climbs
@@ -75,6 +77,7 @@ type run struct {
 	repeat     strike                     // a strike that the run makes again at most visits of its state
 	lastStrike strike                     // the latest strike of the run
 	outage     outage
+	yield      float64 // see account
 
 	isWorthSharing bool // it has found one of the first ways to a stage
 	watchesChecks  bool // see knowledge.checksShare
@@ -161,19 +164,25 @@ func (s *Search) hasGoal() bool { return s.config.Goal != "" && s.config.Goal !=
 // Run draws and plays a run. The error is a mistake of the harness.
 func (s *Search) Run() (*sim.Violation, error) {
 	s.drawn++
-	s.run = run{mixture: s.drawMixture()}
-	if c := s.chooseClimb(); c != nil {
-		if err := s.beginAscent(c); err != nil {
-			return nil, err
-		}
-		return s.play()
+	c := s.chooseClimb()
+	if c == nil && s.hasBudget() {
+		return s.runOfKind(s.chooseKind())
 	}
-	way := s.chooseWay()
-	if way != nil {
-		s.follow(way)
-		return s.play()
+	s.run = run{mixture: s.drawMixture(strikingShare)}
+	if c == nil {
+		return s.playFrom(s.hasWays() && s.chance(aimedShare))
 	}
-	if err := s.begin(); err != nil {
+	if err := s.beginAscent(c); err != nil {
+		return nil, err
+	}
+	return s.play()
+}
+
+// playFrom plays a run that has its mixture, from a way or else from the start.
+func (s *Search) playFrom(usesWay bool) (*sim.Violation, error) {
+	if usesWay {
+		s.follow(s.chooseWay())
+	} else if err := s.begin(); err != nil {
 		return nil, err
 	}
 	return s.play()
@@ -181,7 +190,7 @@ func (s *Search) Run() (*sim.Violation, error) {
 
 // Adopt plays a course from the corpus as it is, and learns the ways to its states.
 func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
-	s.run = run{mixture: s.drawMixture(), ended: true}
+	s.run = run{mixture: s.drawMixture(strikingShare), ended: true}
 	s.setCourse(c)
 	return s.play()
 }
@@ -277,8 +286,8 @@ func (s *Search) drawLength() int {
 	switch {
 	case s.chance(longShare):
 		return int(s.logUniform(mostTasks, longTasks))
-	case s.run.strikeRate > 0:
-		return int(strikingLength * s.logUniform(leastTasks, mostTasks))
+	case s.run.strikeRate > 0 && s.seeksStates():
+		return int(goalLength * s.logUniform(leastTasks, mostTasks))
 	}
 	return int(s.logUniform(leastTasks, mostTasks))
 }

@@ -35,10 +35,23 @@ const (
 	healShare = 0.9
 )
 
+// These numbers divide the tasks among the kinds of run; see budget.go. Random runs get at least 40%, unless a max rises.
+// They come from the failures in a CPU second of each kind, on the sets tuning and spare of the figure real.
+const (
+	steeredShare = 0.6 // the tasks of striking runs for each task of random runs, at the same yield; likewise for ways
+
+	// The factor by which the yield changes that share lies in this range.
+	leastYield = 0.4
+	mostYield  = 1.25
+
+	risingFactor = 3.0   // multiplies the share of ways if a max has recently improved
+	memory       = 0.998 // what is left of an account after one more run
+)
+
 // These numbers say how often the search strikes, that is, acts at the visit of a state; see strike.go.
 const (
-	strikingShare  = 0.75 // the share of runs that strike
-	strikingLength = 1.7  // multiplies the length of these runs
+	strikingShare = 0.75 // the share of runs that strike, of those that continue a way or are outside the budget
+	goalLength    = 1.7  // multiplies the length of striking runs in a search for the states of a goal
 
 	// The number of strikes per task lies in this range, if there are enough visits.
 	leastStrikes = 0.035
@@ -53,12 +66,11 @@ const (
 
 // These numbers say how the search uses ways, which are the saved steps that lead to a rare state; see ways.go.
 const (
-	rareShare      = 0.1  // a state is rare if at most this share of runs visits it
-	continuedShare = 0.1  // the share of runs that use a way
-	aimedShare     = 0.75 // replaces continuedShare with a goal, or if a max has recently improved
-	againShare     = 0.4  // the chance that such a run takes the way's settings and mixture, but does not replay it
-	sameShare      = 0.7  // the chance that a run that replays a way keeps its mixture, and repeats its last strike
-	endShare       = 0.7  // the chance that a run that replays a way strikes at its end
+	rareShare  = 0.1  // a state is rare if at most this share of runs visits it
+	aimedShare = 0.75 // the share of runs that use a way, in a search for the states of a goal
+	againShare = 0.4  // the chance that such a run takes the way's settings and mixture, but does not replay it
+	sameShare  = 0.7  // the chance that a run that replays a way keeps its mixture, and repeats its last strike
+	endShare   = 0.7  // the chance that a run that replays a way strikes at its end
 
 	// The number of tasks after the end of a way lies in this range.
 	leastTail = 30.0

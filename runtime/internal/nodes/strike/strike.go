@@ -35,6 +35,9 @@ func (s *Search) Visit(state *states.State, node int) {
 		return
 	}
 	isFirstInRun := s.countVisit(at, r.lastStrike.at)
+	if isFirstInRun {
+		r.yield += at.topic.weight / float64(at.runs)
+	}
 	if isFirstInRun && s.uses.chains {
 		s.keepWay(at)
 	}

@@ -66,17 +66,14 @@ func (s *Search) keepWay(to *stateStats) {
 	to.way = &way{course: course, to: to, tasks: tally.Tasks, mixture: s.run.mixture, cause: s.run.lastStrike}
 }
 
-// chooseWay returns the way that the next run continues, or nil.
-func (s *Search) chooseWay() *way {
+// hasWays reports whether some way is still of use.
+func (s *Search) hasWays() bool {
 	s.dropWays()
-	share := continuedShare
-	maxHasImproved := s.runs < s.risingUntil
-	if s.seeksStates() || maxHasImproved {
-		share = aimedShare
-	}
-	if len(s.destinations) == 0 || !s.chance(share) {
-		return nil
-	}
+	return len(s.destinations) > 0
+}
+
+// chooseWay returns the way that the next run continues. There has to be one.
+func (s *Search) chooseWay() *way {
 	s.wayWeights = s.wayWeights[:0]
 	for _, to := range s.destinations {
 		s.wayWeights = append(s.wayWeights, to.wayWeight())
