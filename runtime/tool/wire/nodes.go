@@ -17,7 +17,8 @@ func IsDraft(input []byte) bool { return bytes.HasPrefix(input, []byte(DraftMark
 
 // NodesMechanisms are the parts of the search of nodes that [Config].Without can name.
 var NodesMechanisms = []string{"rare", "chains", "accepted", "favorites",
-	"climbs", "restarts", "edits", "variations", "repetitions", "parts", "learning", "margins", "shortcuts"}
+	"climbs", "restarts", "edits", "variations", "repetitions", "parts", "learning", "margins",
+	"stragglers", "delays", "shortcuts"}
 
 // NoFeedback, as the only channel in [Config].Feedback, selects random bytes for a harness of nodes. Without any
 // channel, the search draws the runs of such a harness step by step.

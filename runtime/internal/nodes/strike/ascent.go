@@ -55,9 +55,7 @@ func (s *Search) beginAscent(c *climb) error {
 	s.copyMixture(w.grade.level)
 	s.setCourse(&w.course)
 	s.run.length = s.drawTail()
-	if !isVariation && s.uses.edits && s.chance(editShare) {
-		s.editCourse()
-	} else {
+	if isEdited := !isVariation && s.editWay(w); !isEdited {
 		w.uses++
 		s.run.replaying = w
 	}
@@ -197,10 +195,13 @@ func (s *Search) appendDue(steps []course.Step, v victim) []course.Step {
 		}
 		return steps
 	}
-	if s.chance(dueChance) {
-		return s.appendStrike(steps, v)
+	if held := s.appendHold(steps, v); len(held) > len(steps) {
+		steps, v.afterTrigger = held, false // only one step can act at the visit
 	}
-	return steps
+	if s.chance(dueChance) {
+		steps = s.appendStrike(steps, v)
+	}
+	return s.appendRelease(steps)
 }
 
 func (s *Search) appendStrike(steps []course.Step, v victim) []course.Step {

@@ -72,7 +72,7 @@ func (b *stepBuilder) prepare(f fault) {
 		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: c, AtVisit: b.afterTrigger})
 	case f == flood:
 		b.steps = append(b.steps, course.Step{Verb: course.Heal})
-	case f.isPartition() && b.chance(healShare): // several partitions at once might leave no majority
+	case f.isPartition() && b.straggler() == nil && b.chance(healShare): // several partitions at once might leave no majority
 		b.steps = append(b.steps, course.Step{Verb: course.Heal})
 	}
 }

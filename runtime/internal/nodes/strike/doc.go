@@ -31,7 +31,8 @@
 // has a climb, which keeps several ways to each of its stages (climb.go). A run of a climb replays a way, strikes at its
 // end with a few parts (parts.go), and goes on briefly (ascent.go). It may also repeat the steps that have led on from
 // that stage in another run (repeat.go). With a goal, most runs that do not pass the last stage are abandoned before their
-// recovery. The search learns which settings and parts lead on from each stage (leads.go).
+// recovery. The search learns which settings and parts lead on from each stage (leads.go). Some runs put a message aside
+// before a stage, and deliver it right after (straggler.go).
 //
 // The climbs take turns by their cost. Some runs always ignore the stages, because a suspicion may be wrong. Those runs
 // and the entries of the corpus leave ways too, which is how workers and shards share theirs.

@@ -29,6 +29,7 @@ const (
 	callbackPart
 	timerPart
 	delayPart
+	stragglerPart
 )
 
 // drawPart returns a part, whatever the search has learned. It may be one that the harness does not allow.
@@ -45,6 +46,9 @@ func (s *Search) drawPart() part {
 	case 6, 7, 8, 9:
 		return part{kind: faultPart, which: int(oneOf(s.random, isolate, isolate, isolatePeer, split, cutOne, deafen, mute))}
 	case 10, 11:
+		if s.uses.stragglers && s.chance(0.4) {
+			return part{kind: stragglerPart}
+		}
 		return part{kind: fatePart, which: int(oneOf(s.random, delivered, lost, reachOne, late, twice))}
 	case 12:
 		return part{kind: faultPart, which: int(flood)}
@@ -73,13 +77,31 @@ func (s *Search) appendParts(steps []course.Step, v victim) []course.Step {
 	for range 1 + s.Intn(4) {
 		b.duration = s.drawSpan(leastSpan)
 		b.peer = s.oneNodeOf(b.peers)
-		p, before := s.choosePart(), len(b.steps)
-		b.addPart(p, v.afterTrigger && before == len(steps))
-		if c := (choice{part: p}); len(b.steps) > before && !slices.Contains(s.run.used, c) {
-			s.run.used = append(s.run.used, c)
-		}
+		b.usePart(s.choosePart(), v.afterTrigger && len(b.steps) == len(steps))
 	}
 	return b.steps
+}
+
+// appendHold sometimes holds the goroutine that has just passed a stage, if a forbidden place could end the attempt
+// before the next stage. Often that goroutine is about to pass the place, as in a race between two of its statements.
+func (s *Search) appendHold(steps []course.Step, v victim) []course.Step {
+	r, hold := &s.run, part{kind: delayPart}
+	isThreatened := !r.isComplete() && len(r.Stages[r.progress.level].Unless) > 0
+	if !s.uses.delays || !isThreatened || !s.chance(min(holdChance*s.partWeight(hold), dueChance)) {
+		return steps
+	}
+	b := s.newBuilder(steps, v)
+	b.usePart(hold, v.afterTrigger)
+	return b.steps
+}
+
+// usePart adds the steps of a part, and notes the part so that the search can learn whether it leads on.
+func (b *stepBuilder) usePart(p part, isAtVisit bool) {
+	before := len(b.steps)
+	b.addPart(p, isAtVisit)
+	if c := (choice{part: p}); len(b.steps) > before && !slices.Contains(b.run.used, c) {
+		b.run.used = append(b.run.used, c)
+	}
 }
 
 // addPart adds the steps of a part. Only the first step after a trigger can act at its visit.
@@ -108,6 +130,8 @@ func (b *stepBuilder) addPart(p part, isAtVisit bool) {
 		step := b.callbackFault(b.drawCallbackVerb(at, course.Stall), at.Callback, node)
 		step.AtVisit = isAtVisit && !p.peer
 		b.add(step)
+	case stragglerPart:
+		b.steps = b.appendStraggler(b.steps, b.setup(), b.victim, oneOf(b.random, b.peer, b.peers))
 	case timerPart:
 		b.addSequel(fireTimer, 0)
 	case delayPart:

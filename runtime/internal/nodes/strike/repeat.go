@@ -39,6 +39,15 @@ func (s *Search) chooseAncestor(w *stageWay) *stageWay {
 	return w
 }
 
+// editWay sometimes changes the course, which is a copy of a way, and reports whether it has.
+func (s *Search) editWay(w *stageWay) bool {
+	if s.uses.edits && s.chance(editShare) {
+		s.editCourse()
+		return true
+	}
+	return s.uses.stragglers && s.chance(stragglerShare) && s.insertStraggler(w.node)
+}
+
 // editCourse drops some steps of a way, or draws two of its settings again. So the ways of a pool become shorter, and
 // differ in more than their ends.
 func (s *Search) editCourse() {

@@ -63,6 +63,8 @@ type mechanisms struct {
 	parts       bool // strikes consist of parts in any order
 	learning    bool // it prefers the settings, mixtures and parts that have led on
 	margins     bool // a narrower miss of a stage, or a better max or min, is progress
+	stragglers  bool // messages are put aside before a stage, and arrive after it
+	delays      bool // a goroutine is often held at a stage, if the next has to come before some other place
 	shortcuts   bool // most runs that do not pass the last stage get no recovery
 }
 
@@ -113,6 +115,8 @@ func New(w *environment.World, config wire.Config) *Search {
 			parts:       has("parts"),
 			learning:    has("learning"),
 			margins:     has("margins"),
+			stragglers:  has("stragglers"),
+			delays:      has("delays"),
 			shortcuts:   has("shortcuts"),
 		},
 	}

@@ -179,6 +179,9 @@ const (
 	mostStageTail  = 300.0
 
 	editShare         = 0.3  // of the runs that use a way
+	stragglerShare    = 0.15 // of those that are not edited otherwise
+	releaseChance     = 0.5  // that stragglers arrive after some progress
+	holdChance        = 0.4  // that a goroutine is held after some progress, if a forbidden place could end the attempt
 	variationShare    = 0.25 // likewise
 	repetitionShare   = 0.4  // the chance that a run repeats what has led on from its level
 	dueChance         = 0.8  // that it otherwise strikes where it has made progress
