@@ -45,7 +45,7 @@ func (s *Search) editWay(w *stageWay) bool {
 		s.editCourse()
 		return true
 	}
-	return s.uses.stragglers && s.chance(stragglerShare) && s.insertStraggler(w.node)
+	return s.uses.stragglers && s.chance(stragglerShare) && s.addStraggler(w.node)
 }
 
 // editCourse drops some steps of a way, or draws two of its settings again. So the ways of a pool become shorter, and

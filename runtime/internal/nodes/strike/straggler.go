@@ -26,9 +26,49 @@ func (s *Search) appendStraggler(steps []course.Step, setup *course.Setup, from,
 	return append(steps, postpone)
 }
 
+// addStraggler edits the course so that it puts messages aside, and reports whether it has. Node is the likeliest
+// receiver.
+func (s *Search) addStraggler(node int) bool {
+	spec, err := s.world.SpecWith(s.Course.Settings)
+	if err != nil || spec.Faults&course.Reorderings == 0 { // the run reports the error
+		return false
+	}
+	return s.chance(0.5) && s.postponeLoss(&spec.Setup) || s.insertStraggler(&spec.Setup, course.Only(node))
+}
+
+// postponeLoss lets a step of the course put aside the message that it has lost, and reports whether there is such a
+// step. The nodes cannot tell the difference, so most ways on which a message is missing have lost it.
+func (s *Search) postponeLoss(setup *course.Setup) bool {
+	c := &s.Course
+	var it course.Set
+	var losses []int
+	var stragglers []course.Step
+	for i, t := range c.Steps {
+		switch {
+		case t.Verb == course.When:
+			it = t.Nodes
+		case t.Verb == course.Lose:
+			t.Resolve(it, course.AllOf(setup.Nodes))
+			if t.Kind == "" && t.Nodes != 0 && t.To != 0 {
+				losses = append(losses, i)
+				stragglers = append(stragglers, course.Step{Verb: course.Postpone, Nodes: t.Nodes, To: t.To})
+			}
+		}
+	}
+	if len(losses) == 0 {
+		return false
+	}
+	chosen := s.Intn(len(losses))
+	i := losses[chosen]
+	c.Steps[i] = stragglers[chosen]
+	rest := slices.DeleteFunc(c.Steps[i:], func(t course.Step) bool { return t.Verb == course.Heal })
+	c.Steps = c.Steps[:i+len(rest)]
+	return true
+}
+
 // insertStraggler puts aside messages to a node somewhere in the course, and reports whether it has. It does so after an
 // action, since few messages are on their way at the end of a wait.
-func (s *Search) insertStraggler(node int) bool {
+func (s *Search) insertStraggler(setup *course.Setup, to course.Set) bool {
 	c := &s.Course
 	var places []int
 	for i := len(c.Steps) - 1; i > 0 && c.Steps[i].Verb != course.Heal; i-- { // a later heal would release the messages
@@ -36,14 +76,12 @@ func (s *Search) insertStraggler(node int) bool {
 			places = append(places, i)
 		}
 	}
-	spec, err := s.world.SpecWith(c.Settings)
-	if err != nil || len(places) == 0 { // the run reports the error
+	steps := s.appendStraggler(nil, setup, course.AllOf(setup.Nodes)&^to, to)
+	if len(places) == 0 || len(steps) == 0 {
 		return false
 	}
-	to := course.Only(node)
-	steps := s.appendStraggler(nil, &spec.Setup, course.AllOf(spec.Nodes)&^to, to)
 	c.Steps = slices.Insert(c.Steps, oneOf(s.random, places...), steps...)
-	return len(steps) > 0
+	return true
 }
 
 // straggler returns the latest step that has put messages aside in a run of a climb, or nil if they have been released.
