@@ -72,6 +72,8 @@ const (
 	sameShare  = 0.7  // the chance that a run that replays a way keeps its mixture, and repeats its last strike
 	endShare   = 0.7  // the chance that a run that replays a way strikes at its end
 
+	mostReplayed = 300 // tasks of a way, unless it leads to a state of the goal or to the best value of a max
+
 	// The number of tasks after the end of a way lies in this range.
 	leastTail = 30.0
 	mostTail  = 400.0

@@ -107,11 +107,12 @@ func (s *Search) dropWays() {
 }
 
 // follow prepares a run that replays a way. Sometimes the run takes only the way's settings and mixture, which have led
-// to a rare state once, and draws new steps.
+// to a rare state once, and draws new steps. It always does so if the way is too long to pay for its replay.
 func (s *Search) follow(w *way) {
 	s.continued++
 	s.setCourse(&w.course)
-	if s.chance(againShare) {
+	isNeeded := s.seeksStates() || w.to.Topic.Kind == states.Record
+	if isTooLong := w.tasks > mostReplayed && !isNeeded; isTooLong || s.chance(againShare) {
 		s.Course.Steps = s.Course.Steps[:0]
 		s.run.mixture = w.mixture
 		s.run.length = s.drawLength()
