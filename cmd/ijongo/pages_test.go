@@ -186,7 +186,7 @@ func TestExcerpts(t *testing.T) {
 		blocks         int
 		examples       []string
 	}{
-		{"README.md", "go", 2, []string{"first/fuzz_test.go", "first/node_test.go"}},
+		{"README.md", "go", 3, []string{"first/node_test.go"}},
 		{"docs/guides/dependencies.md", "go", 2, []string{"dependencies/service_test.go", "mysql/harness_test.go"}},
 	} {
 		var source strings.Builder

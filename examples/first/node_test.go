@@ -11,6 +11,10 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
+// Could a sole voter forget a write in a power cut, and answer a read right after its next election?
+//
+//ijon:seq stale: writesAlone on n ~> powercut on n ~> elected on n ~> request("read") on n
+
 // A node connects raft to the network, the clock and the disk that ijongo simulates.
 type node struct {
 	env     *nodes.Env[*pb.Message]
@@ -100,6 +104,7 @@ func (n *node) apply(e *pb.Entry) {
 		must(proto.Unmarshal(e.Data, change))
 		n.raft.ApplyConfChange(change)
 	} else if len(e.Data) > 0 {
+		//ijon:cover writesAlone ; if len(n.raft.Status().Progress) == 1 ; pure
 		n.env.Answer(decode(e.Data), e.GetIndex())
 	}
 }
