@@ -167,7 +167,7 @@ func TestManyRunsHaveNoStrike(t *testing.T) {
 			plain++
 		}
 	}
-	if plain < 70 || plain > 200 {
+	if plain < 200 || plain > 330 { // without ways, random runs get 57% to 81% of the tasks
 		t.Errorf("%d of 400 runs have no strike", plain)
 	}
 }

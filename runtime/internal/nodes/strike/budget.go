@@ -55,20 +55,20 @@ func (b *budget) weight(k kind) float64 {
 }
 
 // hasBudget reports whether the search divides its time by the budget. A search for the states of a goal, or for a
-// shorter version of a failure, knows what it needs.
-func (s *Search) hasBudget() bool { return s.Watches() && !s.seeksStates() && s.model == nil }
+// shorter version of a failure, knows what it needs. So does one whose max has recently improved.
+func (s *Search) hasBudget() bool {
+	maxHasImproved := s.runs < s.risingUntil
+	return s.Watches() && !s.seeksStates() && s.model == nil && !maxHasImproved
+}
 
 // chooseKind returns the kind of the next run.
 func (s *Search) chooseKind() kind {
-	weights := [kinds]float64{randomRun: s.budget.weight(randomRun)}
-	if s.visits > 0 {
-		weights[strikingRun] = s.budget.weight(strikingRun)
+	if s.visits == 0 { // there is nothing to strike at, and nothing to draw
+		return randomRun
 	}
+	weights := [kinds]float64{randomRun: s.budget.weight(randomRun), strikingRun: s.budget.weight(strikingRun)}
 	if s.hasWays() {
 		weights[continuingRun] = s.budget.weight(continuingRun)
-	}
-	if maxHasImproved := s.runs < s.risingUntil; maxHasImproved {
-		weights[continuingRun] *= risingFactor
 	}
 	return kind(s.weightedIndex(weights[:]))
 }

@@ -44,8 +44,7 @@ const (
 	leastYield = 0.4
 	mostYield  = 1.25
 
-	risingFactor = 3.0   // multiplies the share of ways if a max has recently improved
-	memory       = 0.998 // what is left of an account after one more run
+	memory = 0.998 // what is left of an account after one more run
 )
 
 // These numbers say how often the search strikes, that is, acts at the visit of a state; see strike.go.
@@ -67,7 +66,7 @@ const (
 // These numbers say how the search uses ways, which are the saved steps that lead to a rare state; see ways.go.
 const (
 	rareShare  = 0.1  // a state is rare if at most this share of runs visits it
-	aimedShare = 0.75 // the share of runs that use a way, in a search for the states of a goal
+	aimedShare = 0.75 // the share of runs that use a way, with a goal of states or if a max has recently improved
 	againShare = 0.4  // the chance that such a run takes the way's settings and mixture, but does not replay it
 	sameShare  = 0.7  // the chance that a run that replays a way keeps its mixture, and repeats its last strike
 	endShare   = 0.7  // the chance that a run that replays a way strikes at its end
