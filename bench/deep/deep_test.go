@@ -138,7 +138,7 @@ func TestRealTable(t *testing.T) {
 
 func TestSuspicionsTable(t *testing.T) {
 	isInOtherFigure := map[string]bool{}
-	for _, b := range slices.Concat(bugsOf(t, "real"), bugsOf(t, "deep"), bugsOf(t, "liars"), bugsOf(t, "informed")) {
+	for _, b := range slices.Concat(bugsOf(t, "real"), bugsOf(t, "deep"), bugsOf(t, "liars")) {
 		isInOtherFigure[b.Name] = true
 	}
 	bugs := slices.DeleteFunc(bugsOf(t, "suspicions"), func(b Bug) bool { return b.Set == "spare" })

@@ -59,14 +59,15 @@
 // suspicions/NAME/report.txt, the faulty source and the harness. It saw neither the fix nor a scenario, but may have
 // met a public bug in its training. Its wordings are 1.ijon to at most 4.ijon in that directory. Before each refinement
 // it saw the funnel of a search of five CPU seconds. The arm uses the last wording, and each of its campaigns is charged
-// the time of those searches. The suspicions have only their first wordings, which no search has tried, so the manual
-// has no result of this figure.
+// the time of those searches. This command makes such a search for the second wording, whose charge is five seconds:
 //
-// # The figure informed
+//	go run ./bench search suspicions -sets tuning -only torn-vote -arms suspicion -first 1 -seeds 1 -cpu 10s
 //
-// The arm suspicion has suspicions/LIBRARY.ijon in place of the annotations, and seeks the goal that is named after the
-// bug. The head of that file says what its author knew. The search was tuned on all of these bugs, with other seeds. An
-// arm such as suspicion-without-restarts leaves out a part of the search; see wire.NodesMechanisms.
+// No stage may be true only with the bug, since it would act as an invariant. By another model's reading of the fixes,
+// that holds for all reported bugs. It does not for sole-voter-reads and elected-twice, whose rules turn on a workaround
+// of the harness that prevents a stage.
+//
+// An arm such as suspicion-without-restarts leaves out a part of the search; see wire.NodesMechanisms.
 //
 // # The figure liars
 //

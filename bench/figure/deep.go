@@ -19,8 +19,6 @@ const (
 	Reported = "reported" // the half of the bugs on which the search is not tuned
 	Figure8  = "figure8"  // the bug of Figure 8 in the Raft paper, on which it is
 	Spare    = "spare"    // bugs that were not chosen for any other set
-
-	Suspected = "suspected" // bugs that have a suspicion whose author knew them
 )
 
 // deepPrefix begins the name of the build of a library of package deep.
@@ -37,11 +35,6 @@ func deepSubjects(table string) func() ([]runner.Subject, error) {
 			s := deepSubject(b, deepPrefix)
 			if b.InSimulator {
 				s.Specialized = new(deepSubject(b, "deep-simulator-"))
-			}
-			if b.Set == Suspected {
-				s.Aimed = new(deepSubject(b, "deep-aimed-"))
-				s.Aimed.Build.Sidecars = []string{filepath.Join(deep.Dir, "suspicions", b.Library.Name+".ijon")}
-				s.Aimed.Goal = strings.ReplaceAll(b.Name, "-", "_")
 			}
 			list = append(list, s)
 		}

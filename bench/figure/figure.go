@@ -66,11 +66,6 @@ var Figures = []Figure{
 		Arms: []string{runner.Random, runner.Default, "suspicion"}, list: suspectedSubjects, tables: (*report).deep,
 	},
 	{
-		Name: "informed", About: "mostly planted bugs of etcd/raft, each with a suspicion whose author knew the bug",
-		Sets: []string{Suspected}, Arms: []string{runner.Random, "suspicion"}, Limit: seconds(20), Seeds: 10,
-		list: deepSubjects("informed"), tables: (*report).deep,
-	},
-	{
 		Name: "liars", About: "bugs of HotStuff and dBFT that need a faulty node",
 		Sets: []string{Released, Injected}, Optional: []string{Twins}, Arms: defaultAlone, Limit: seconds(60), Seeds: 10,
 		list: liarSubjects, tables: (*report).bugs,

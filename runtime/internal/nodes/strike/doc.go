@@ -68,7 +68,7 @@
 //     same call has queued. Stalling at the visit reaches such bugs more often, but has not been shown to find them sooner.
 //   - A run from a short way, or with the settings and mixture of a way, fails twice as often in a CPU second as a random
 //     run. A run from a long way fails half as often.
-//   - In a climb, restarts, edits and repetitions gain most on the figure informed of bench. Learning and margins
+//   - In a climb, restarts, edits and repetitions gain most on planted bugs of etcd/raft. Learning and margins
 //     gain nothing there. They are for a stage that needs several settings, and for a quantity that builds up.
 //   - Favoring the settings with which a suspicion has seldom held finds bugs no sooner, nor do longer runs after the
 //     last stage. A further stage that names the harm does.

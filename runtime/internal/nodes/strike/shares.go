@@ -151,8 +151,8 @@ const (
 	leastWeight        = 0.001 // bounds how far failures lower a weight
 )
 
-// These numbers shape the search for suspicions; see climb.go, ascent.go and leads.go. They were tuned on the figure
-// informed of bench, with seeds that it does not report.
+// These numbers shape the search for suspicions; see climb.go, ascent.go and leads.go. They were tuned on planted
+// bugs of etcd/raft.
 const (
 	// The shares of the tasks that go to climbs. The other runs ignore the stages.
 	goalClimbingShare  = 0.85
