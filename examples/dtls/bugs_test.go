@@ -74,7 +74,8 @@ func TestExportDropsAnUnacknowledgedTicket(t *testing.T) {
 				defer client.Close()
 				// The server's first datagram of epoch 3 is an ACK, and the second its ticket.
 				first := &socket{Conn: keptOpen{b}, lose: "epoch3", after: 1}
-				old := must(dtls.Server(first, b.RemoteAddr(), noLogs, dtls.WithCertificates(certificate), dtls.WithSessionStore(store{})))
+				old := must(dtls.Server(first, b.RemoteAddr(), noLogs, dtls.WithCertificates(certificate),
+					dtls.WithSessionStore(store{})))
 				accepted := make(chan error)
 				go func() { accepted <- old.Handshake() }()
 				check(t, client.Handshake())
@@ -92,6 +93,184 @@ func TestExportDropsAnUnacknowledgedTicket(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestReplyBlocksBehindQueuedRecords(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		records int
+		wantErr error
+	}{
+		{"three records", 3, context.DeadlineExceeded},
+		{"control with two", 2, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				client, server := w.connect(t, loseTicket(), dtls.WithSessionStore(store{}))
+				check(t, server.UpdateKeys(t.Context(), dtls.KeyUpdateOptions{}))
+				for range c.records {
+					must(server.Write([]byte("request")))
+				}
+				must(client.Read(make([]byte, 100)))
+				check(t, client.SetWriteDeadline(time.Now().Add(time.Hour)))
+				if _, err := client.Write([]byte("reply")); !errors.Is(err, c.wantErr) {
+					t.Fatalf("the client's Write returns %v, want %v", err, c.wantErr)
+				}
+			})
+		})
+	}
+}
+
+func TestPastWriteDeadlineEndsTheConnection(t *testing.T) {
+	for _, c := range []struct {
+		name     string
+		deadline time.Duration
+		wantErr  error
+	}{
+		{"past deadline", time.Second, dtls.ErrConnClosed},
+		{"control with a future one", time.Hour, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				client, server := w.connect(t, nil)
+				check(t, server.SetWriteDeadline(time.Now().Add(c.deadline)))
+				must(server.Write([]byte("in time")))
+
+				time.Sleep(time.Minute)
+				w.port(serverPort).delay.Store(int64(time.Microsecond))
+				go client.UpdateKeys(t.Context(), dtls.KeyUpdateOptions{})
+				time.Sleep(time.Minute)
+				w.port(serverPort).delay.Store(0)
+
+				check(t, server.SetWriteDeadline(time.Time{}))
+				if _, err := server.Write([]byte("data")); !errors.Is(err, c.wantErr) {
+					t.Fatalf("the server's Write returns %v, want %v", err, c.wantErr)
+				}
+			})
+		})
+	}
+}
+
+func TestSwitchOfBothEndsCutsOffAllData(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		serverSwitches bool
+		wantErr        error
+	}{
+		{"both switch", true, context.DeadlineExceeded},
+		{"control with only the client", false, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				client, server := w.connect(t, nil, withPaths)
+				clientPath, serverPath := must(client.AddPath(w.listen(3))), must(server.AddPath(w.listen(4)))
+				check(t, clientPath.Probe(t.Context()))
+				check(t, serverPath.Probe(t.Context()))
+				check(t, clientPath.Switch())
+				if c.serverSwitches {
+					check(t, serverPath.Switch())
+				}
+				up, down := transfer(t, client, server), transfer(t, server, client)
+				if !errors.Is(up, c.wantErr) || !errors.Is(down, c.wantErr) {
+					t.Fatalf("the server's Read returns %v and the client's %v, want %v", up, down, c.wantErr)
+				}
+			})
+		})
+	}
+}
+
+func TestExportDropsAnAcknowledgedKeyUpdate(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		wait    time.Duration
+		wantErr error
+	}{
+		{"before the ticket is sent again", 500 * time.Millisecond, context.DeadlineExceeded},
+		{"control after it", 1500 * time.Millisecond, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				old, server := w.connect(t, loseTicket(), dtls.WithSessionStore(store{}))
+				check(t, server.UpdateKeys(t.Context(), dtls.KeyUpdateOptions{}))
+				time.Sleep(c.wait)
+				client := resume(t, old, w, clientPort)
+				if err := transfer(t, server, client); !errors.Is(err, c.wantErr) {
+					t.Fatalf("the client's Read returns %v, want %v", err, c.wantErr)
+				}
+			})
+		})
+	}
+}
+
+func TestResumedServerNeverAcknowledgesFinished(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		wait        time.Duration
+		wantRepeats int
+	}{
+		{"before Finished is sent again", 500 * time.Millisecond, 60},
+		{"control after it", 1500 * time.Millisecond, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				_, old := w.connect(t, loseNth(1, "epoch3"))
+				time.Sleep(c.wait)
+				resume(t, old, w, serverPort)
+				time.Sleep(time.Hour)
+				before := w.port(clientPort).sent.Load()
+				time.Sleep(time.Hour)
+				if repeats := int(w.port(clientPort).sent.Load() - before); repeats != c.wantRepeats {
+					t.Fatalf("the idle client sends %d datagrams in the second hour, want %d", repeats, c.wantRepeats)
+				}
+			})
+		})
+	}
+}
+
+func TestProbeNeverReturnsAfterFourKeyUpdates(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		updates int
+		wantErr error
+	}{
+		{"four updates", 4, context.DeadlineExceeded},
+		{"control with three", 3, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				w := &network{}
+				// The server acknowledges Finished, and then the request for a connection ID.
+				client, _ := w.connect(t, loseNth(2, "epoch3"), withPaths)
+				path := must(client.AddPath(w.listen(3)))
+				ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+				defer cancel()
+				probed := make(chan error)
+				go func() { probed <- path.Probe(ctx) }()
+				synctest.Wait()
+				for range c.updates {
+					check(t, client.UpdateKeys(t.Context(), dtls.KeyUpdateOptions{}))
+				}
+				if err := <-probed; !errors.Is(err, c.wantErr) {
+					t.Fatalf("Probe returns %v, want %v", err, c.wantErr)
+				}
+			})
+		})
+	}
+}
+
+// resume moves a connection to a new Conn on the same port.
+func resume(t *testing.T, old *dtls.Conn, w *network, port int) *dtls.Conn {
+	t.Helper()
+	state := must(old.ExportState())
+	conn := must(dtls.Resume(&state, w.listen(port), old.RemoteAddr(), noLogs))
+	t.Cleanup(func() { check(t, conn.Close()) })
+	check(t, conn.Handshake())
+	return conn
 }
 
 // transfer writes once a minute for ten minutes, and returns the error of the peer's first Read.

@@ -4,9 +4,9 @@ go 1.27.0
 
 require (
 	github.com/ijongo/ijongo/runtime v0.0.0
-	github.com/pion/dtls/v4 v4.0.3
+	github.com/pion/dtls/v4 v4.0.5
 	github.com/pion/logging v0.2.4
-	github.com/pion/transport/v5 v5.1.6
+	github.com/pion/transport/v5 v5.1.8
 )
 
 require (

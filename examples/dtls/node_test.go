@@ -22,6 +22,8 @@ const (
 	// Session i uses the port firstPort+i, on both nodes unless the server has a listener.
 	firstPort   = 7000
 	maxSessions = 3
+
+	reply = "reply"
 )
 
 func FuzzSessions(f *testing.F) {
@@ -40,6 +42,7 @@ func FuzzSessions(f *testing.F) {
 			retry:    c.ChooseBool("retry"),
 			store:    c.ChooseBool("store"),
 			listener: c.ChooseBool("listener"),
+			replies:  c.ChooseBool("replies"),
 		}
 		l := &ledger{sessions: []*session{{}}, unread: map[uint64][]byte{}}
 		c.Start = func(env *nodes.Env[any]) *node { return start(env, s, l) }
@@ -54,6 +57,11 @@ func FuzzSessions(f *testing.F) {
 		}
 		if c.ChooseBool("deadlines") {
 			c.Op("deadline", (*node).deadline, nodes.OneOf("ms", "0", "300"), nodes.AtMost(4))
+			c.Op("expire", (*node).expire, nodes.AtMost(2))
+		}
+		if c.ChooseBool("paths") && s.is13() && s.cid {
+			c.Op("probe", (*node).probe, nodes.AtMost(4))
+			c.Op("switch", (*node).switchPath, nodes.AtMost(4))
 		}
 
 		c.Returns()
@@ -77,6 +85,9 @@ type session struct {
 	conns  [2]*dtls.Conn // by node
 	ready  [2]bool       // whether its handshake is complete
 	closed bool
+
+	hasPaths bool
+	probed   [2]*dtls.Path // the last one that each node has validated
 }
 
 func (s *session) incomplete() error {
@@ -179,8 +190,10 @@ func (n *node) run(s *session, conn *dtls.Conn) {
 		n.env.MayStall("reader")
 		size, err := conn.Read(buffer)
 		switch {
+		case err == nil && string(buffer[:size]) == reply:
 		case err == nil:
 			n.deliver(buffer[:size])
+			n.reply(s, conn)
 		case s.conns[n.env.ID] != conn: // it has been exported
 			return
 		case isTimeout(err):
@@ -196,10 +209,22 @@ func (n *node) run(s *session, conn *dtls.Conn) {
 func (n *node) deliver(data []byte) {
 	id := binary.BigEndian.Uint64(data)
 	if !bytes.Equal(n.ledger.unread[id], data) {
-		n.env.Violated("a record arrives intact and at most once", "%s reads %d bytes of request %d", n.env.Name(), len(data), id)
+		n.env.Violated("a record arrives intact and at most once",
+			"%s reads %d bytes of request %d", n.env.Name(), len(data), id)
 	}
 	delete(n.ledger.unread, id)
 	n.env.Answer(id, 0)
+}
+
+// reply writes between two reads, as an echo server does.
+func (n *node) reply(s *session, conn *dtls.Conn) {
+	if !n.replies {
+		return
+	}
+	_, err := conn.Write([]byte(reply))
+	if isExported := s.conns[n.env.ID] != conn; !isExported {
+		n.check(s, "Write", err)
+	}
 }
 
 func isTimeout(err error) bool {
@@ -249,10 +274,45 @@ func (n *node) deadline(r nodes.Request) {
 	})
 }
 
+// expire keeps the write deadline in the past for two seconds.
+func (n *node) expire(r nodes.Request) {
+	n.call(r, "SetWriteDeadline", func(conn *dtls.Conn) error {
+		err := conn.SetWriteDeadline(time.Now())
+		time.Sleep(2 * time.Second)
+		return errors.Join(err, conn.SetWriteDeadline(time.Time{}))
+	})
+}
+
+// probe adds a path from a new port, and validates it. Any fault may make that fail.
+func (n *node) probe(r nodes.Request) {
+	s := n.ledger.current()
+	n.call(r, "AddPath", func(conn *dtls.Conn) error {
+		s.hasPaths = true
+		socket := n.listen(0)
+		path, err := conn.AddPath(socket)
+		if err != nil {
+			return errors.Join(err, socket.Close())
+		}
+		if path.Probe(context.Background()) != nil {
+			return path.Close()
+		}
+		s.probed[n.env.ID] = path
+		return nil
+	})
+}
+
+// switchPath moves to the path that was validated last. The earlier ones stay open.
+func (n *node) switchPath(r nodes.Request) {
+	path := n.ledger.current().probed[n.env.ID]
+	if path == nil || path.Switch() != nil { // it fails if the peer has moved since the probe
+		n.env.Reject(r.ID)
+	}
+}
+
 // export moves this node's end of the session to a new Conn on the same port.
 func (n *node) export(r nodes.Request) {
 	s := n.ledger.current()
-	if s.incomplete() != nil || n.accepter != nil {
+	if s.incomplete() != nil || n.accepter != nil || s.hasPaths {
 		n.env.Reject(r.ID)
 		return
 	}

@@ -24,6 +24,7 @@ type settings struct {
 	retry    bool // the server takes only a curve for which the client has sent no key share
 	store    bool // of sessions, for resumption
 	listener bool
+	replies  bool // the goroutine that reads also answers each record
 }
 
 func (s settings) is13() bool { return s.versions == "1.3" || s.versions == "both" }
@@ -45,7 +46,8 @@ func (n *node) options() []dtls.Option {
 		dtls.WithInsecureSkipVerify(true),
 		dtls.WithSupportedProtocols("test"),
 	}
-	isOld := n.versions == "1.2" || n.versions == "oldclient" && n.env.ID == client || n.versions == "oldserver" && n.env.ID == server
+	isOld := n.versions == "1.2" || n.versions == "oldclient" && n.env.ID == client ||
+		n.versions == "oldserver" && n.env.ID == server
 	if isOld {
 		options = append(options, dtls.WithMaxVersion(protocol.Version1_2))
 	}
