@@ -133,3 +133,11 @@ func TestSharedTraits(t *testing.T) {
 		t.Errorf("the variations of one run: %s", a.SharedText())
 	}
 }
+
+// A report names the first of these failures as the one to replay.
+func TestFailureThatNeedsTheStagesComesFirst(t *testing.T) {
+	a := Answer{Failures: []Failure{{Name: "frequent", Reached: true, Needless: true}, {Name: "other"}, {Name: "sought", Reached: true}}}
+	if got := a.Breaking(); len(got) != 2 || got[0].Name != "sought" || got[1].Name != "frequent" {
+		t.Errorf("got %+v, want sought and then frequent", got)
+	}
+}

@@ -67,9 +67,11 @@ func (a *Answer) reachedIt() string {
 	return "reached it"
 }
 
-// Breaking returns the failures of the runs that have passed all stages.
+// Breaking returns the failures of the runs that have passed all stages. Those whose stored input needs the stages
+// come first, because the others may be unrelated bugs that such a run has also met.
 func (a *Answer) Breaking() []Failure {
-	return ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached })
+	needing := ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached && !f.Needless })
+	return append(needing, ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached && f.Needless })...)
 }
 
 func (a *Answer) breaks() string {

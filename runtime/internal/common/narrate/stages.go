@@ -79,7 +79,8 @@ func (a Attempt) Mark(stage int, p *ijon.Passage) string {
 	var values []string
 	for i, name := range argumentsOf(text) {
 		const mostBits = 40 // a hash has more
-		if value := int64(p.Values[i]); keptName.MatchString(name) && max(value, ^value)>>mostBits == 0 {
+		isName := keptName.MatchString(name) && name != "true" && name != "false"
+		if value := int64(p.Values[i]); isName && max(value, ^value)>>mostBits == 0 {
 			values = append(values, fmt.Sprintf("%s=%d", name, value))
 		}
 	}
