@@ -139,10 +139,11 @@ declaring() {
 busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 
 # run_tests runs go test with some flags on the directories that are the lines of its first argument.
+# The slow scripts alone take over an hour on a busy machine with two cores.
 run_tests() {
 	local dirs
 	mapfile -t dirs <<<"$1"
-	go test "$no_gc" -vet=off -timeout 75m -p $busy -parallel $busy "${@:2}" "${dirs[@]}"
+	go test "$no_gc" -vet=off -timeout 3h -p $busy -parallel $busy "${@:2}" "${dirs[@]}"
 }
 
 # The tests of internal/structure and cmd/ijongo check that this covers every package and every command.
