@@ -209,7 +209,7 @@ func (e *end) accept(listener *kcp.Listener) {
 func (e *end) add(raw *kcp.UDPSession) *session {
 	raw.SetLogger(kcp.KCPLogType(e.id), func(string, ...any) {}) // tells the ends apart for suspicions
 	raw.SetWindowSize(e.window, e.window)
-	raw.SetStreamMode(e.merges)
+	raw.SetStreamMode(e.merges) //lint:ignore SA1019 nothing replaces it, and its code has to be tested
 	raw.SetWriteDelay(e.merges)
 	if e.fast {
 		raw.SetNoDelay(1, 40, 2, 1)
