@@ -42,7 +42,7 @@ func (r *report) stageNames(s *runner.Subject) (names []string) {
 }
 
 func (r *report) bugs() []*table {
-	return []*table{r.firstFinds(), r.stageTable(), r.totals(), r.bugSpeedups()}
+	return []*table{r.firstFinds(), r.stageTable(), r.totals(), r.bugSpeedups(), r.funnels()}
 }
 
 func (r *report) firstFinds() *table {

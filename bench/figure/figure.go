@@ -34,7 +34,8 @@ func seconds(n float64) runner.Cost { return runner.Cost{CPU: n} }
 var Figures = []Figure{
 	{
 		Name: "recent", About: "11 recent bugs of nats-server and etcd, and their stages",
-		Sets: []string{Recent}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
+		Sets: []string{Recent}, Arms: []string{runner.Default, "suspicion"}, Limit: seconds(300), Seeds: 3,
+		list: recentSubjects, tables: (*report).bugs,
 	},
 	{
 		Name: "field", About: "the bugs of the field trial",

@@ -1,10 +1,6 @@
 package figure
 
-import (
-	"strings"
-
-	"github.com/ijongo/ijongo/cmd/bench/runner"
-)
+import "github.com/ijongo/ijongo/cmd/bench/runner"
 
 // recentEtcd has the bugs that the scenarios in examples/etcd/everything/found show in v3.6.1.
 // v3.7.5 has none of them.
@@ -20,48 +16,28 @@ var recentEtcd = runner.Subject{
 	Apart: "violated: ",
 	Bugs: []runner.Bug{
 		{
-			Name: "etcd 20286", Failure: "watch events are ordered and unique: the watch of a stream",
-			Stages:   stagesOf("etcd-20286"), // found/future-watch.scenario
-			Evidence: `apply\.snapshot: true`,
+			Name: "etcd-20286", Failure: "watch events are ordered and unique: the watch of a stream",
+			Stages: stagesOf("etcd-20286"), // found/future-watch.scenario
 		},
 		{
-			Name: "etcd 20387", Failure: "failed to nodeToMember",
-			Stages:   stagesOf("etcd-20387"), // found/replayed-promotion.scenario
-			Evidence: `"shouldApplyV3":false,"error":"membership: too many learner members`,
+			Name: "etcd-20387", Failure: "failed to nodeToMember",
+			Stages: stagesOf("etcd-20387"), // found/replayed-promotion.scenario
 		},
 		{
-			Name: "etcd 20615", Failure: "a lease lasts for its TTL|a revoked lease is gone: KeepAlive",
-			Stages:   stagesOf("etcd-20615"), // found/late-renewal.scenario
-			Evidence: `when func \S+\(\*(lessor\)\.Renew|Lease\)\.(expired|Remaining))\b.*\n(.*\n){0,20}?.*: delay `,
+			Name: "etcd-20615", Failure: "a lease lasts for its TTL|a revoked lease is gone: KeepAlive",
+			Stages: stagesOf("etcd-20615"), // found/late-renewal.scenario
 		},
 		{
-			Name: "etcd 20650", Failure: "revisions follow real time|agrees with the history|agree on the data|recover v3 backend",
-			Stages:   stagesOf("etcd-20650"), // found/defragmented-snapshot.scenario
-			Evidence: snapshotAtDefragment(),
+			Name: "etcd-20650", Failure: "revisions follow real time|agrees with the history|agree on the data|recover v3 backend",
+			Stages: stagesOf("etcd-20650"), // found/defragmented-snapshot.scenario
 		},
 		{
-			Name: "etcd 21432", Failure: "no request that may have succeeded has written|a request that is refused has no effect",
+			Name: "etcd-21432", Failure: "no request that may have succeeded has written|a request that is refused has no effect",
 			Stages: stagesOf("etcd-21432"), // found/compacted-read.scenario
 		},
 		{
-			Name: "etcd 21667", Failure: "a majority can add a learner: .*unhealthy cluster",
+			Name: "etcd-21667", Failure: "a majority can add a learner: .*unhealthy cluster",
 			Stages: stagesOf("etcd-21667"), // found/member-down.scenario
 		},
 	},
-}
-
-// snapshotAtDefragment matches a timeline in which a member installs a snapshot within some lines of
-// its defragmentation, and is restarted later.
-func snapshotAtDefragment() string {
-	const (
-		snapshot   = ` NAME\| .*apply\.snapshot: true`
-		defragment = `do Maintenance\.Defragment.* on NAME`
-		soon       = `\n(.*\n){0,100}?.*`
-		pattern    = `(` + snapshot + soon + defragment + `|` + defragment + soon + snapshot + `)\n(?s:.*)\| start NAME\n`
-	)
-	var patterns []string
-	for machine := range strings.SplitSeq("abcdef", "") {
-		patterns = append(patterns, strings.ReplaceAll(pattern, "NAME", machine))
-	}
-	return strings.Join(patterns, "|")
 }

@@ -11,8 +11,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
-// trialSeconds is the CPU time of the search whose funnel the author of a suspicion saw before each refinement.
-const trialSeconds = 5
+// The CPU seconds of the search whose funnel the author of a suspicion saw before each refinement.
+const (
+	libraryTrial = 5
+	serverTrial  = 20
+)
 
 // suspectedSubjects lists the bugs of the figure suspicions. The bugs of a set that have the same library and settings
 // share their campaigns, unless an arm seeks the suspicion about one of them.
@@ -22,7 +25,7 @@ func suspectedSubjects() ([]runner.Subject, error) {
 		return nil, err
 	}
 	for i := range subjects {
-		if subjects[i].Aimed, err = aimedAt(subjects[i]); err != nil {
+		if subjects[i].Aimed, err = aimedAt(subjects[i], libraryTrial); err != nil {
 			return nil, err
 		}
 	}
@@ -38,8 +41,40 @@ func suspectedSubjects() ([]runner.Subject, error) {
 	return list, nil
 }
 
+// recentSubjects lists the bugs of the figure recent. Those of a server share their campaigns in the same way.
+func recentSubjects() (list []runner.Subject, err error) {
+	for _, server := range []runner.Subject{recentEtcd, recentNATS} {
+		if server.Bugs, err = withLastStages(server.Bugs); err != nil {
+			return nil, err
+		}
+		for _, bug := range server.Bugs {
+			s := server
+			s.Name, s.Bugs = bug.Name, []runner.Bug{bug}
+			if s.Aimed, err = aimedAt(s, serverTrial); err != nil {
+				return nil, err
+			}
+			s.Shared = &server
+			list = append(list, s)
+		}
+	}
+	return list, nil
+}
+
+// withLastStages returns bugs whose evidence is their last stage, since several of them fail the same check.
+func withLastStages(bugs []runner.Bug) (list []runner.Bug, err error) {
+	for _, b := range bugs {
+		stages, err := runner.ReadStages(b.Stages)
+		if err != nil {
+			return nil, err
+		}
+		b.Evidence = "ijon cover " + stages[len(stages)-1].Name + ":"
+		list = append(list, b)
+	}
+	return list, nil
+}
+
 // aimedAt returns a subject with the last wording of the suspicion about its bug, or nil if it has none.
-func aimedAt(s runner.Subject) (*runner.Subject, error) {
+func aimedAt(s runner.Subject, trialSeconds int) (*runner.Subject, error) {
 	bug := s.Bugs[0].Name
 	wordings, err := filepath.Glob(filepath.Join(deep.Dir, "suspicions", bug, "[1-4].ijon"))
 	if len(wordings) == 0 {

@@ -42,15 +42,15 @@ func TestBugsShareCampaigns(t *testing.T) {
 func TestRefinementsAreCharged(t *testing.T) {
 	t.Chdir(t.TempDir())
 	subject := runner.Subject{Bugs: []runner.Bug{{Name: "lost"}}}
-	if aimed, err := aimedAt(subject); aimed != nil || err != nil {
+	if aimed, err := aimedAt(subject, libraryTrial); aimed != nil || err != nil {
 		t.Fatalf("without a wording: %+v, %v", aimed, err)
 	}
 	dir := filepath.Join(deep.Dir, "suspicions", "lost")
 	if err := os.CopyFS(dir, fstest.MapFS{"1.ijon": {}, "2.ijon": {}, "3.ijon": {}, "report.txt": {}}); err != nil {
 		t.Fatal(err)
 	}
-	aimed, err := aimedAt(subject)
-	if err != nil || aimed.Refining != 2*trialSeconds || !slices.Equal(aimed.Build.Further, []string{filepath.Join(dir, "3.ijon")}) {
+	aimed, err := aimedAt(subject, libraryTrial)
+	if err != nil || aimed.Refining != 2*libraryTrial || !slices.Equal(aimed.Build.Further, []string{filepath.Join(dir, "3.ijon")}) {
 		t.Errorf("with three wordings: %+v, %v", aimed, err)
 	}
 }
