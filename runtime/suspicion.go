@@ -51,6 +51,20 @@ type Stage struct {
 	Record ID
 }
 
+// MayBeOn reports whether the stage does not demand another node by its name.
+func (s *Stage) MayBeOn(node string) bool { return !demandsOther(s.Where, TermNode, node) }
+
+// MayBeOf reports whether a stage at a request or an answer does not demand another operation by its name.
+func (s *Stage) MayBeOf(operation string) bool { return !demandsOther(s.Parts, TermValue, operation) }
+
+// demandsOther reports whether a condition demands that the node or the first value of a passage is another text.
+func demandsOther(conditions []Part, operand TermOp, text string) bool {
+	return slices.ContainsFunc(conditions, func(p Part) bool {
+		isLiteral := p.Op == TermEqual && p.Args[0].Op == operand && p.Args[0].N == 0 && p.Args[1].Op == TermConst
+		return isLiteral && p.Args[1].N != TextValue(text)
+	})
+}
+
 // A Part is one of the conditions that && joins.
 type Part struct {
 	Text string

@@ -23,6 +23,7 @@ type declaredState struct {
 
 	Suspicion *ijon.Suspicion // if it is a stage, its near misses, or its max or min
 	Passed    int             // how many stages of that a run has passed there
+	Stage     *ijon.Stage     // if it is one
 }
 
 // DeclaredStates returns those of the program.

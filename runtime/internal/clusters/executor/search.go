@@ -132,15 +132,13 @@ func topics(goal string) (all []feature.Topic) {
 	for _, d := range compiled.DeclaredStates() {
 		if d.Suspicion != nil {
 			d.Clauses = d.Suspicion.Clauses
-		} else if places[d.Name] {
-			d.Goal = goal
 		}
-		minor := goal != "" && d.Goal != goal
+		minor := goal != "" && d.Goal != goal && !places[d.Name]
 		if minor && narrow || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
 			continue
 		}
 		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested && !minor, Minor: minor}
-		if !narrow && d.Goal != ijon.MutantGoal && d.Goal != "" {
+		if !narrow && d.Goal != ijon.MutantGoal && d.Goal != "" && (d.Goal == goal || !places[d.Name]) {
 			t.Goal = d.Goal
 			if d.Item != nil {
 				t.Grid = feature.NewGrid(d.Item)
@@ -148,6 +146,7 @@ func topics(goal string) (all []feature.Topic) {
 		}
 		if d.Suspicion != nil && !minor {
 			t.Suspicion, t.Passed, t.Completes, t.Written = d.Suspicion.Name, d.Passed, d.Passed == len(d.Suspicion.Stages), true
+			t.Stage, t.Place = d.Stage, statesAt(d.Stage)
 		}
 		t.Valued, t.Changes, t.Spans = d.AnyValue || len(d.Bins) > 0, d.Holds && len(d.Bins) > 0, d.Group != 0
 		if d.Near { // every property has one, whether or not it was meant to guide

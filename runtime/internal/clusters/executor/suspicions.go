@@ -12,16 +12,24 @@ import (
 
 // placesOf returns the names of the states that the stages of a goal's suspicions are at.
 func placesOf(goal string) map[string]bool {
-	annotations, names := ijon.Annotations(), map[string]bool{}
+	names := map[string]bool{}
 	for _, s := range (ijon.Run{}).Suspicions() {
 		for _, stage := range s.Stages {
-			if s.Goal == goal && stage.Place >= 0 {
-				a := &annotations[stage.Place]
-				names[a.StateName()], names[a.NearName()] = true, true
+			for _, name := range statesAt(&stage) {
+				names[name] = names[name] || s.Goal == goal
 			}
 		}
 	}
 	return names
+}
+
+// statesAt returns the names of the states of a stage's annotation. The stage may be nil, or at an event.
+func statesAt(stage *ijon.Stage) []string {
+	if stage == nil || stage.Place < 0 {
+		return nil
+	}
+	a := &ijon.Annotations()[stage.Place]
+	return []string{a.StateName(), a.NearName()}
 }
 
 // checkSuspicions refuses the suspicions that name what the cluster lacks, with any one setting changed.

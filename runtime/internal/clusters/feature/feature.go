@@ -159,6 +159,7 @@ type Entry struct {
 	Length   int  // the steps before that moment
 	Waits    bool // a step after these can wait for the feature's trigger
 	Unplayed bool // it is from the corpus on disk, and this search has not played it yet
+	Server   int  // the index of the machine on which a state has come, or -1 for the clients
 
 	cost  float64 // of playing it from the start, in scheduling steps
 	tries float64 // the cost of the runs from it, in usual runs

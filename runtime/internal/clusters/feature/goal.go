@@ -4,10 +4,13 @@ package feature
 
 import "slices"
 
-// Goals returns those that have states other than records, in the order of their topics.
+// isOfGoal reports whether episodes seek the topic's states. They seek neither records nor the stages of suspicions.
+func (t *Topic) isOfGoal() bool { return t.Written && !t.Ranked && t.Goal != "" && t.Suspicion == "" }
+
+// Goals returns those that have such states, in the order of their topics.
 func (t *Table) Goals() (goals []string) {
 	for _, topic := range t.topics {
-		if topic.Written && !topic.Ranked && topic.Goal != "" && !slices.Contains(goals, topic.Goal) {
+		if topic.isOfGoal() && !slices.Contains(goals, topic.Goal) {
 			goals = append(goals, topic.Goal)
 		}
 	}
@@ -18,7 +21,7 @@ func (t *Table) Goals() (goals []string) {
 func (t *Table) HasHoles() bool {
 	for _, topic := range t.topics {
 		switch {
-		case !topic.Written || topic.Ranked || topic.Goal == "":
+		case !topic.isOfGoal():
 		case topic.states == 0, topic.Grid != nil && len(topic.Grid.open) > 0, topic.Grid == nil && topic.Valued && !topic.Full:
 			return true
 		}

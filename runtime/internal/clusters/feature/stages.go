@@ -13,8 +13,12 @@ import (
 // misses, and those of its max or min.
 
 const (
-	// A stage is drawn stageRatio times as often as the one before it.
-	stageRatio = 4
+	// A stage is drawn stageRatio times as often as the one before it. Once runs have passed all stages without harm, other
+	// ways to the last one matter more.
+	stageRatio, answeredRatio = 3.0, 1.5
+
+	// One run in so many begins with a new cluster, since all ways so far may be dead ends.
+	newClusterOneIn = 5
 
 	// completeShare is what is left of the turns of a suspicion once a run has passed its last stage.
 	completeShare = 0.25
@@ -24,37 +28,83 @@ const (
 	maxSpares = 3
 )
 
-// HasSuspicions reports whether some topic is a stage.
-func (t *Table) HasSuspicions() bool {
-	return slices.ContainsFunc(t.topics, func(topic *Topic) bool { return topic.Suspicion != "" })
+// A passage is how far the current run has got in a suspicion, and on which server.
+type passage struct{ passed, server int }
+
+// notePassage takes a visit of a topic, which may be nil. A near miss shows that the stage before it was passed.
+func (t *Table) notePassage(topic *Topic, server int) {
+	if topic == nil || topic.Suspicion == "" {
+		return
+	}
+	latest, known := t.passages[topic.Suspicion]
+	if topic.Passed > latest.passed {
+		if server < 0 && known {
+			server = latest.server
+		}
+		t.passages[topic.Suspicion] = passage{topic.Passed, server}
+	}
 }
 
-// PickStage draws a suspicion, and then one of its features that has an entry. It prefers the furthest stages, and
-// returns nil if there is none.
-func (t *Table) PickStage(r *mutate.RNG) *Feature {
-	var reached []*Feature
-	var furthest []*Topic // of each suspicion
-	for _, f := range t.kinds[Written] {
-		if f.Entry == nil || f.Topic == nil || f.Topic.Suspicion == "" {
-			continue
-		}
-		reached = append(reached, f)
-		if i := slices.IndexFunc(furthest, f.Topic.sharesSuspicion); i < 0 {
-			furthest = append(furthest, f.Topic)
-		} else if f.Topic.Passed > furthest[i].Passed {
-			furthest[i] = f.Topic
+// NextStage returns the stage of a suspicion after the furthest one that the current run has passed, or nil after the last.
+func (t *Table) NextStage(suspicion string) *Topic {
+	for _, topic := range t.topics {
+		if topic.Stage != nil && topic.Suspicion == suspicion && topic.Passed > t.passages[suspicion].passed {
+			return topic
 		}
 	}
-	top := Draw(r, furthest, (*Topic).turns)
-	drawn := Draw(r, reached, func(f *Feature) float64 {
-		if !f.Topic.sharesSuspicion(top) {
+	return nil
+}
+
+// LatestServer returns the index of the server on which the current run has got furthest in a suspicion, or -1.
+func (t *Table) LatestServer(suspicion string) int {
+	if latest, known := t.passages[suspicion]; known {
+		return latest.server
+	}
+	return -1
+}
+
+// Nearness says how much a visit of another topic has to do with passing this stage. It is 0 for most.
+func (t *Topic) Nearness(other *Topic) float64 {
+	const ofStage, ofPlace, ofNearMiss = 1, 0.5, 0.125
+	isAtPlace := slices.Contains(t.Place, other.Name)
+	switch {
+	case other == t:
+		return ofStage
+	case isAtPlace && !other.Ranked:
+		return ofPlace
+	case isAtPlace, other.Ranked && other.sharesSuspicion(t) && other.Passed == t.Passed-1:
+		return ofNearMiss
+	}
+	return 0
+}
+
+// PickNear draws a feature with an entry by its nearness to a stage. It returns nil if there is none.
+func (t *Table) PickNear(r *mutate.RNG, stage *Topic) *Feature {
+	return t.pickWay(r, func(f *Feature) float64 { return stage.Nearness(f.Topic) })
+}
+
+// PickPlace draws a feature with an entry at the place of some stage of a suspicion, and prefers the rare ones. It returns
+// nil if there is none.
+func (t *Table) PickPlace(r *mutate.RNG, suspicion string) *Feature {
+	return t.pickWay(r, func(f *Feature) float64 {
+		isAtStage := func(s *Topic) bool { return s.Suspicion == suspicion && s.Stage != nil && s.Nearness(f.Topic) > 0 }
+		if f.IsRecord() || !slices.ContainsFunc(t.topics, isAtStage) {
 			return 0
 		}
-		weight := math.Pow(stageRatio, float64(f.Topic.Passed-top.Passed))
-		if f.IsRecord() {
-			weight *= f.Topic.levelWeight(f) / topWeight
+		return 1 / (1 + f.runs)
+	})
+}
+
+// pickWay draws a written state that has an entry, and gives its next entry its turn. Lesser records weigh less.
+func (t *Table) pickWay(r *mutate.RNG, weight func(*Feature) float64) *Feature {
+	drawn := Draw(r, t.kinds[Written], func(f *Feature) float64 {
+		switch {
+		case f.Entry == nil || f.Topic == nil:
+			return 0
+		case f.IsRecord():
+			return weight(f) * f.Topic.levelWeight(f) / topWeight
 		}
-		return weight
+		return weight(f)
 	})
 	if drawn != nil {
 		drawn.rotateEntries()
@@ -62,15 +112,49 @@ func (t *Table) PickStage(r *mutate.RNG) *Feature {
 	return drawn
 }
 
+// HasSuspicions reports whether some topic is a stage.
+func (t *Table) HasSuspicions() bool {
+	return slices.ContainsFunc(t.topics, func(topic *Topic) bool { return topic.Stage != nil })
+}
+
+// PickStage draws a suspicion, and then one of its features that has an entry. It prefers the furthest stages. The
+// feature is nil if the run is to begin with a new cluster.
+func (t *Table) PickStage(r *mutate.RNG) (suspicion string, from *Feature) {
+	var furthest []*Topic // of each suspicion: the furthest stage that runs have passed, or else the first
+	for _, topic := range t.topics {
+		if i := slices.IndexFunc(furthest, topic.sharesSuspicion); topic.Stage != nil && i < 0 {
+			furthest = append(furthest, topic)
+		} else if topic.Stage != nil && topic.states > 0 {
+			furthest[i] = topic
+		}
+	}
+	top := Draw(r, furthest, (*Topic).turns)
+	if r.Intn(newClusterOneIn) == 0 {
+		return top.Suspicion, nil
+	}
+	ratio := stageRatio
+	if top.isAnswered() {
+		ratio = answeredRatio
+	}
+	return top.Suspicion, t.pickWay(r, func(f *Feature) float64 {
+		if !f.Topic.sharesSuspicion(top) {
+			return 0
+		}
+		return math.Pow(ratio, float64(f.Topic.Passed-top.Passed))
+	})
+}
+
+// isAnswered reports whether the topic is the last stage of a suspicion, and some run has passed it.
+func (t *Topic) isAnswered() bool { return t.Completes && t.states > 0 }
+
 func (t *Topic) sharesSuspicion(other *Topic) bool { return t.Suspicion == other.Suspicion }
 
 // turns returns the claim of a suspicion whose furthest topic this is.
 func (t *Topic) turns() float64 {
-	weight := max(1, t.Weight) // near misses weigh less than their suspicion
-	if t.Completes {
-		return weight * completeShare
+	if t.isAnswered() {
+		return t.Weight * completeShare
 	}
-	return weight
+	return t.Weight
 }
 
 // hasRoomForSpare reports whether the feature is a stage that keeps its entry when it gets another.

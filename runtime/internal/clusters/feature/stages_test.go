@@ -12,27 +12,32 @@ import (
 
 // newStagedTable has the suspicion x with three stages, and y with one.
 func newStagedTable() *Table {
+	stage := new(ijon.Stage)
 	return New(Config{Topics: []Topic{
 		{Name: "role", Weight: 1, Written: true},
-		{Name: "x/1", Weight: 1, Written: true, Suspicion: "x", Passed: 1},
-		{Name: "x/2", Weight: 1, Written: true, Suspicion: "x", Passed: 2},
-		{Name: "x/3", Weight: 1, Written: true, Suspicion: "x", Passed: 3, Completes: true},
-		{Name: "y/1", Weight: 1, Written: true, Suspicion: "y", Passed: 1, Completes: true},
+		{Name: "x/1", Weight: 1, Written: true, Suspicion: "x", Passed: 1, Stage: stage},
+		{Name: "x/2", Weight: 1, Written: true, Suspicion: "x", Passed: 2, Stage: stage, Place: []string{"role"}},
+		{Name: "x/3", Weight: 1, Written: true, Suspicion: "x", Passed: 3, Completes: true, Stage: stage},
+		{Name: "y/1", Weight: 1, Written: true, Suspicion: "y", Passed: 1, Completes: true, Stage: stage},
 	}})
 }
 
 func TestOpenSuspicionsAndFurtherStagesArePreferred(t *testing.T) {
 	table, rng := newStagedTable(), mutate.NewRNG(testseed.Of(1), 0, 0)
 	trial{steps: 1, cost: 100}.play(table, role("leader"))
-	if f := table.PickStage(rng); f != nil {
-		t.Fatalf("no stage is passed, and it picks %v", f.Trigger)
+	if suspicion, f := table.PickStage(rng); suspicion == "" || f != nil {
+		t.Fatalf("no stage is passed, and it picks %q and %v", suspicion, f)
 	}
 	trial{steps: 1, cost: 100}.play(table, ijon.NamedVisit{Name: "x/1"}, ijon.NamedVisit{Name: "x/2"}, ijon.NamedVisit{Name: "y/1"})
 	picks := map[string]int{}
 	for range 10000 {
-		picks[table.PickStage(rng).Topic.Name]++
+		name, f := table.PickStage(rng)
+		if f != nil {
+			name = f.Topic.Name
+		}
+		picks[name]++
 	}
-	for name, want := range map[string]int{"x/1": 1600, "x/2": 6400, "y/1": 2000} {
+	for name, want := range map[string]int{"x": 1600, "x/1": 1600, "x/2": 4800, "y": 400, "y/1": 1600} {
 		if got := picks[name]; got < want-400 || got > want+400 {
 			t.Errorf("%s is picked %d times, want about %d", name, got, want)
 		}
@@ -46,7 +51,7 @@ func TestTheWaysToAStageTakeTurns(t *testing.T) {
 	}
 	lengths := func() (sum int) {
 		for range 12 {
-			sum += table.PickStage(rng).Entry.Length
+			sum += table.PickPlace(rng, "x").Entry.Length
 		}
 		return sum
 	}
@@ -58,5 +63,32 @@ func TestTheWaysToAStageTakeTurns(t *testing.T) {
 	missed := f.Entry.Length
 	if got := lengths(); got != 4*(1+2+3+4-missed) {
 		t.Errorf("twelve ways have %d steps, after that of %d steps has missed the stage", got, missed)
+	}
+}
+
+func TestARunKnowsItsNextStage(t *testing.T) {
+	table := newStagedTable()
+	trial{steps: 1, cost: 100}.play(table, ijon.NamedVisit{Name: "x/1"}, ijon.NamedVisit{Name: "y/1"})
+	if x, y := table.NextStage("x"), table.NextStage("y"); x.Name != "x/2" || y != nil {
+		t.Errorf("after the first stages come %v and %v, want x/2 and none", x, y)
+	}
+	table.Begin(nil)
+	if next := table.NextStage("x"); next.Name != "x/1" || table.LatestServer("x") != -1 {
+		t.Errorf("a new cluster waits for %s, after a stage on server %d", next.Name, table.LatestServer("x"))
+	}
+	table.Begin(table.All(Written)[0])
+	if next := table.NextStage("x"); next.Name != "x/2" {
+		t.Errorf("a run from x/1 waits for %s", next.Name)
+	}
+}
+
+func TestTheWayToAPlaceIsNearItsStage(t *testing.T) {
+	table, rng := newStagedTable(), mutate.NewRNG(testseed.Of(1), 0, 0)
+	trial{steps: 1, cost: 100}.play(table, role("leader"), ijon.NamedVisit{Name: "x/1"})
+	if f := table.PickNear(rng, table.named["x/2"]); f == nil || f.Topic.Name != "role" {
+		t.Errorf("near x/2 is %v, want its place", f)
+	}
+	if f := table.PickNear(rng, table.named["x/3"]); f != nil {
+		t.Errorf("near x/3 is %v, want nothing", f.Trigger)
 	}
 }

@@ -5,6 +5,7 @@ package feature
 import (
 	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -28,6 +29,9 @@ type Topic struct {
 	Suspicion string // of which it is a stage, or the near misses or records of one; or ""
 	Passed    int    // how many stages of that a run has passed there
 	Completes bool   // those are all
+
+	Stage *ijon.Stage // if it is one
+	Place []string    // the names of the topics of a stage's annotation: its visits, and its near misses
 
 	RareCall string // the rare system call that it stands for, or ""
 	Callers  string // the system call whose callers are its values, or ""
@@ -157,7 +161,8 @@ func (t *Table) NoteStates(m *monitor.Monitor, at Point, credit func(request int
 		if f == nil {
 			return
 		}
-		at.Step = when.Step
+		at.Step, at.server = when.Step, when.Server
+		t.notePassage(f.Topic, when.Server)
 		t.reach(f, at, !f.Topic.Spans || !at.Over)
 		if when.Request != 0 && f.Topic.Written {
 			credit(when.Request, f.Topic)

@@ -45,10 +45,11 @@ type Table struct {
 	weight, weights float64 // of the current run, and of all
 	rung            int     // of the features that the current run finds
 	offers          []offer
-	unchecked       []*Feature    // the written states and results of the current run that no check has followed yet
-	sampled         []*Feature    // the states of goals that runs have reached since Sampled was called
-	found           [numKinds]int // new features of the current run
-	stored          [numKinds]int // scenarios that the corpus on disk has got
+	unchecked       []*Feature         // the written states and results of the current run that no check has followed yet
+	sampled         []*Feature         // the states of goals that runs have reached since Sampled was called
+	passages        map[string]passage // by suspicion: the furthest of the current run
+	found           [numKinds]int      // new features of the current run
+	stored          [numKinds]int      // scenarios that the corpus on disk has got
 }
 
 // A Point is a moment of the current run.
@@ -58,6 +59,8 @@ type Point struct {
 	Prefix bool    // the run is still playing its prefix
 	Over   bool    // it is past its last step
 	Quiet  bool    // it has had no fault or delay
+
+	server int // the index of the machine of a visit, or -1 for the clients
 }
 
 // An offer is a point of the current run that may become the entry of a feature.
@@ -78,7 +81,7 @@ const maxKind = 4096
 
 // New returns an empty table.
 func New(c Config) *Table {
-	t := &Table{Config: c, named: map[string]*Topic{}, results: map[string]*Feature{}}
+	t := &Table{Config: c, named: map[string]*Topic{}, results: map[string]*Feature{}, passages: map[string]passage{}}
 	for _, topic := range c.Topics {
 		t.addTopic(topic)
 	}
@@ -117,8 +120,10 @@ const derivedWeight = 0.125
 // Begin begins a run, which starts from the scenario of a feature unless that is nil.
 func (t *Table) Begin(from *Feature) {
 	t.weight, t.rung = 1, 0
+	clear(t.passages)
 	if from != nil {
 		t.weight, t.rung = derivedWeight, from.rung+1
+		t.notePassage(from.Topic, from.Entry.Server) // a run from a snapshot does not visit it again
 	}
 	t.runs, t.weights = t.runs+1, t.weights+t.weight
 	t.offers, t.unchecked, t.found = t.offers[:0], t.unchecked[:0], [numKinds]int{}
@@ -223,7 +228,7 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 			run = e.Run.first(longest.Step)
 		}
 		f.spareEntry()
-		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, cost: o.Cost}
+		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, Server: o.server, cost: o.Cost}
 		if e.Failed {
 			f.Entry.tries = patience
 			f.effort += failedEffort

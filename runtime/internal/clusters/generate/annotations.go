@@ -13,6 +13,7 @@ import (
 type topicVisits struct {
 	*feature.Topic
 	requests int
+	latest   example // of those
 }
 
 // creditTopic notes that a request has reached a topic. The simulator knows it by the number of its step, counted from
@@ -33,6 +34,7 @@ func (c *request) noteTopics() {
 			c.method.topics = append(c.method.topics, topicVisits{Topic: visited})
 		}
 		c.method.topics[i].requests++
+		c.method.topics[i].latest = example{c.Name, c.args, c.object}
 	}
 }
 

@@ -44,6 +44,7 @@ type Generator struct {
 	variants map[string]*variant // by their settings
 	outages  outages
 	goals    *goals
+	yields   map[*feature.Topic][]yield // by stage, of each approach
 
 	seen    map[string]bool // the situations and actions that some run has had
 	actions []string        // those actions, in the order of their first try
@@ -72,7 +73,8 @@ func New(c Config) *Generator {
 	return &Generator{
 		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
 		seen: map[string]bool{}, plainErrors: map[string]bool{}, efforts: map[string]*effort{}, owners: map[*feature.Feature]*op{},
-		goals: &goals{leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{}},
+		yields: map[*feature.Topic][]yield{},
+		goals:  &goals{leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{}},
 	}
 }
 
@@ -176,7 +178,7 @@ func (g *Generator) sizeOf(p *Plan) size {
 		return heavyRun
 	}
 	learnsMasks := p.Views != SomeViews
-	return g.budget.next(p, g.uses(shortRule) && !g.Goal && !learnsMasks)
+	return g.budget.next(p, g.uses(shortRule) && !g.Goal && p.Suspicion == "" && !learnsMasks)
 }
 
 // Play makes the run of a plan.
@@ -187,6 +189,8 @@ func (g *Generator) Play(p *Plan) (Outcome, error) {
 		choose = scope.SettingsIn(p.Prefix.Set)
 	} else if size == shortRun && g.trunk.Scenario != nil {
 		choose = scope.SettingsIn(g.trunk.Set)
+	} else if p.Suspicion != "" {
+		choose = g.settingsToClimb(p.Suspicion)
 	}
 	v, err := g.variant(choose)
 	if err != nil {

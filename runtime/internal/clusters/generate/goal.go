@@ -65,12 +65,16 @@ type series struct {
 	inVain   int      // so many episodes in a row have reached no state of the goal
 }
 
+func newSeries(r *run) *series {
+	c := composer{runState: r.runState, caller: &r.caller, faults: &r.faults, leader: &r.leader}
+	return &series{runState: r.runState, caller: &r.caller, goals: r.goals, run: r, began: r.at.Cost, composer: c}
+}
+
 // Episodes is the scene of the few steps that lead to the states of a goal, repeated with edits.
 // It ends when the run is long enough, or when the episodes no longer reach the goal. The cluster may then be in
 // a state that it cannot leave.
 func Episodes(r *run) {
-	s := series{runState: r.runState, caller: &r.caller, goals: r.goals, run: r, began: r.at.Cost}
-	s.composer = composer{runState: r.runState, caller: &r.caller, faults: &r.faults, leader: &r.leader}
+	s := newSeries(r)
 	const mostInVain = 4
 	s.caller.focusOnNewObject()
 	s.Table.Sampled(s.plan.Goal)

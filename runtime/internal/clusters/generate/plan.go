@@ -28,6 +28,8 @@ type Profile struct {
 	Length float64
 	Goal   string // of the scene Episodes, which a run has only once
 
+	Suspicion string // of the scene Climb, likewise
+
 	Watch      Watch
 	Injections int // at most so many steps of a scene are claimed
 

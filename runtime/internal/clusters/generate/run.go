@@ -167,7 +167,7 @@ func (r *run) play() {
 		}
 		// Later calls could erase the evidence of a new state or result, before the final checks see it.
 		hasEvidence := r.Table.Unchecked() > unchecked && len(r.requests.all) > 0 && !r.Blind
-		if hasEvidence || r.faults.outage || p.Goal != "" || r.spent(p.Length) {
+		if hasEvidence || r.faults.outage || p.Goal != "" || p.Suspicion != "" || r.spent(p.Length) {
 			break
 		}
 	}
@@ -183,7 +183,8 @@ func (r *run) play() {
 // does not if those would be the greater part of its cost.
 func (r *run) affordsRecovery() bool {
 	const anywayOneIn = 8
-	if !r.plan.Thrifty || r.faults.outage || r.oneIn(anywayOneIn) {
+	answers := r.plan.Suspicion != "" && r.Table.NextStage(r.plan.Suspicion) == nil // only the checks tell whether it holds
+	if !r.plan.Thrifty || r.faults.outage || answers || r.oneIn(anywayOneIn) {
 		return true
 	}
 	return r.cost() > r.budget.recovery.value*(0.5+r.RNG.Float64())

@@ -50,6 +50,7 @@ type Moment struct {
 	Step    int  // whose cue the harness waits for
 	Request int  // 1 + the step whose call the goroutine works for, or 0
 	Clients bool // it is on their machine
+	Server  int  // otherwise, the index of its machine
 }
 
 // A Visit is the first one of a known state since the last pause.

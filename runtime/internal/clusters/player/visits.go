@@ -141,7 +141,7 @@ func (r *reporter) site(site int) {
 }
 
 func (r *reporter) moment(m int) monitor.Moment {
-	return monitor.Moment{Step: r.block.Status.Step, Request: currentRequest(), Clients: m == 0}
+	return monitor.Moment{Step: r.block.Status.Step, Request: currentRequest(), Clients: m == 0, Server: m - 1}
 }
 
 // open reports whether a wanted visit may claim the step.

@@ -4,23 +4,31 @@ package search
 
 import "github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 
-// stages is the source that goes on from the furthest stages of suspicions.
+// stages is the source that works towards the stages of suspicions.
 type stages struct{}
 
-func (stages) demand(b *board) float64 { return rareFeatures{}.demand(b) }
+// demand gives the source most of a search for a suspicion. The other sources keep a share, since it can be wrong.
+func (stages) demand(b *board) float64 {
+	const soughtDemand = 10
+	if b.Goal && !b.opening() {
+		return soughtDemand
+	}
+	return rareFeatures{}.demand(b)
+}
 
-// next plans a run that injects at a stage, or draws further steps after it. What the next stage needs may come much
-// later, so some scenes always follow.
+// next plans a run that goes on from a stage, or from a new cluster. Some begin with any fault or request at that stage.
 func (stages) next(b *board) *request {
-	f := b.table.PickStage(b.RNG)
-	if f == nil {
-		return nil
+	const injectOneIn = 4
+	suspicion, f := b.table.PickStage(b.RNG)
+	p := &generate.Plan{Requests: true}
+	if f != nil {
+		p = planFrom(f)
+		if f.Entry.Waits && b.RNG.Intn(injectOneIn) == 0 {
+			p.At = f
+		}
 	}
-	p := goOn(b, f)
-	p.Watch, p.Injections = generate.RareStates, b.RNG.Intn(3)
-	if f.Entry.Waits && b.RNG.Intn(4) > 0 {
-		p.At = f
-	}
-	p.Thrifty = !f.Topic.Completes // a run answers a suspicion only if it goes on to its checks
+	p.Scenes, p.Suspicion = []generate.Scene{generate.Climb}, suspicion
+	p.Thrifty, p.Faultless = true, true
+	p.Length = []float64{0.25, 0.5, 1}[b.RNG.Intn(3)]
 	return &request{plan: p, from: f}
 }

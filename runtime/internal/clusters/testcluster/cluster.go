@@ -98,7 +98,7 @@ func (c *Cluster) Features() feature.Config {
 	for i := 0; c.Staged && i <= len(c.Secret); i++ {
 		f.Topics = append(f.Topics, feature.Topic{
 			Name: stageName(1 + i), Weight: 1, Written: true, Spans: true,
-			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret),
+			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret), Stage: new(ijon.Stage),
 		})
 	}
 	for i := 0; i < c.Crowd; i++ {

@@ -38,22 +38,13 @@ func (v *Vocabulary) CheckSuspicions(goal string) error {
 // lacks says what a stage names in vain, or returns "".
 func (v *Vocabulary) lacks(s *ijon.Stage) string {
 	switch isRequest := s.Place == ijon.PlaceRequest || s.Place == ijon.PlaceAnswer; {
-	case namesOther(s.Where, ijon.TermNode, v.Nodes):
+	case !slices.ContainsFunc(v.Nodes, s.MayBeOn):
 		return fmt.Sprintf("the %s has no such %s (%s)", v.Whole, v.Member, Listed("write one of", ordered.Distinct(v.Nodes)))
 	case !isRequest || v.HasWorkloads:
 	case len(v.Operations) == 0:
 		return fmt.Sprintf("the %s has no operation, move or workload, and so no requests (name an annotation instead)", v.Whole)
-	case namesOther(s.Parts, ijon.TermValue, v.Operations):
+	case !slices.ContainsFunc(v.Operations, s.MayBeOf):
 		return fmt.Sprintf("the %s has no such operation (%s)", v.Whole, Listed("write one of", ordered.Distinct(v.Operations)))
 	}
 	return ""
-}
-
-// namesOther reports whether a condition demands that the node or the first value of a passage is a text that is not
-// among some names.
-func namesOther(conditions []ijon.Part, operand ijon.TermOp, names []string) bool {
-	return slices.ContainsFunc(conditions, func(p ijon.Part) bool {
-		isLiteral := p.Op == ijon.TermEqual && p.Args[0].Op == operand && p.Args[0].N == 0 && p.Args[1].Op == ijon.TermConst
-		return isLiteral && !slices.ContainsFunc(names, func(name string) bool { return ijon.TextValue(name) == p.Args[1].N })
-	})
 }

@@ -1,0 +1,118 @@
+//go:build go1.27
+
+package generate
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
+)
+
+// This file draws the steps of a run that works towards the stages of a suspicion. A large server makes few runs in a
+// second, so a run tries many approaches to the next stage, and goes on to the one after that as soon as it can.
+
+// A climber takes the steps of the scene [Climb].
+type climber struct {
+	*series
+	next *feature.Topic // the stage after the furthest one that the run has passed, or nil after the last
+}
+
+// A yield is what an approach to a stage has cost, in usual overheads of a run, and how often the stage came of it.
+type yield struct{ cost, passes float64 }
+
+func (y yield) rate() float64 {
+	const priorCost, priorPasses = 1, 0.25
+	return (y.passes + priorPasses) / (y.cost + priorCost)
+}
+
+// Climb is the scene of approaches to the next stage of the plan's suspicion. It ends after the last stage, or when the
+// approaches to one stage have cost the plan's Length.
+func Climb(r *run) {
+	c := climber{series: newSeries(r)}
+	if r.plan.Prefix == nil {
+		c.caller.focusOnNewObject()
+		c.awaitService()
+	}
+	c.next = c.Table.NextStage(c.plan.Suspicion)
+	if c.oneIn(2) {
+		c.holdGoroutine()
+	}
+	for c.next != nil && c.passNext() {
+		c.next = c.Table.NextStage(c.plan.Suspicion)
+	}
+	if c.next == nil && !c.oneIn(3) { // the harm may show only in a later request, or after a restart
+		FewRequests(r)
+	}
+	r.waitUntil(r.faults.disturbed)
+}
+
+// holdGoroutine delays the goroutine that has passed a stage at the end of the prefix, so that the next stage can come
+// before it goes on.
+func (c *climber) holdGoroutine() {
+	const longestBusy = longestOrdinary / 2
+	if c.last().When == nil || !c.run.going() {
+		return
+	}
+	a := delayBy(c.run.injector.delayFor(new(feature.Feature), c.between(5*time.Millisecond, longestBusy)))
+	if c.run.faults.mayDelay(a.By) {
+		c.run.act(a, harnessActs)
+	}
+}
+
+// passNext tries approaches until the run passes the next stage, and reports whether it has. It prefers those that have
+// led there most often for their cost.
+func (c *climber) passNext() bool {
+	if c.yields[c.next] == nil {
+		c.yields[c.next] = make([]yield, len(approaches))
+	}
+	yields, limit := c.yields[c.next], c.at.Cost+c.plan.Length*c.budget.overhead()
+	idle := make([]bool, len(approaches)) // each has taken no step since the last one that has
+	for c.run.going() && !c.run.tooLong() && c.at.Cost < limit && len(c.s.Steps) < feature.MaxSteps-mostTimes {
+		i := c.pick(len(approaches), func(i int) float64 { return oneIf(!idle[i]) * approaches[i].weight * yields[i].rate() })
+		if i < 0 {
+			break
+		}
+		steps := len(c.s.Steps)
+		c.began = c.at.Cost
+		approaches[i].take(c)
+		if idle[i] = len(c.s.Steps) == steps; !idle[i] {
+			clear(idle)
+		}
+		yields[i].cost += (c.at.Cost - c.began) / c.budget.overhead()
+		if c.Table.NextStage(c.plan.Suspicion) != c.next {
+			yields[i].passes++
+			return true
+		}
+	}
+	return false
+}
+
+// storyServer draws a server. That is mostly the one of the latest stage, since stages mostly name the same one.
+func (r *runState) storyServer() int {
+	machine := r.RNG.Intn(len(r.Machines))
+	if r.plan.Suspicion == "" {
+		return machine
+	}
+	if latest := r.Table.LatestServer(r.plan.Suspicion); latest >= 0 && latest < len(r.Machines) && !r.oneIn(3) {
+		return latest
+	}
+	return machine
+}
+
+// settingsToClimb chooses the settings of a new cluster for a suspicion. Half of the time they are mostly those with which
+// some run has reached one of its places, since a way to the first stages may have settings that rule out a later one.
+func (g *Generator) settingsToClimb(suspicion string) func(scope.Setting) string {
+	const redrawOneIn = 8
+	place := g.Table.PickPlace(g.RNG, suspicion)
+	if place == nil || g.RNG.Intn(2) == 0 {
+		return g.drawSetting
+	}
+	return func(s scope.Setting) string {
+		if value, ok := place.Entry.Set.Lookup(s.Name); ok && slices.Contains(s.Values, value) && g.RNG.Intn(redrawOneIn) > 0 {
+			return value
+		}
+		return g.drawSetting(s)
+	}
+}
