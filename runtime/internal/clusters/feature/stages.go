@@ -20,6 +20,9 @@ const (
 	// One run in so many begins with a new cluster, since all ways so far may be dead ends.
 	newClusterOneIn = 5
 
+	// recordShare is the weight of the best near miss or record, where the stage before it has 1. A goroutine can be held only at a stage.
+	recordShare = 0.4
+
 	// completeShare is what is left of the turns of a suspicion once a run has passed its last stage.
 	completeShare = 0.25
 
@@ -102,7 +105,7 @@ func (t *Table) pickWay(r *mutate.RNG, weight func(*Feature) float64) *Feature {
 		case f.Entry == nil || f.Topic == nil:
 			return 0
 		case f.IsRecord():
-			return weight(f) * f.Topic.levelWeight(f) / topWeight
+			return weight(f) * recordShare * f.Topic.levelWeight(f) / topWeight
 		}
 		return weight(f)
 	})

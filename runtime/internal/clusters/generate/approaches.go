@@ -68,7 +68,7 @@ func (c *climber) callTowardsPlace() {
 		return rate * rate
 	})
 	for n := c.oneOf(1, 1, 2, 4); n > 0; n-- {
-		c.callOn(c.storyServer(), o)
+		c.callOn(c.oneOf(c.storyServer(), c.caller.callee()), o)
 	}
 }
 

@@ -36,9 +36,7 @@ func Climb(r *run) {
 		c.awaitService()
 	}
 	c.next = c.Table.NextStage(c.plan.Suspicion)
-	if c.oneIn(2) {
-		c.holdGoroutine()
-	}
+	c.holdGoroutine()
 	for c.next != nil && c.passNext() {
 		c.next = c.Table.NextStage(c.plan.Suspicion)
 	}
@@ -49,13 +47,16 @@ func Climb(r *run) {
 }
 
 // holdGoroutine delays the goroutine that has passed a stage at the end of the prefix, so that the next stage can come
-// before it goes on.
+// before it goes on. It does so in half of the runs, and in most if the next stage has to come before something else.
 func (c *climber) holdGoroutine() {
-	const longestBusy = longestOrdinary / 2
-	if c.last().When == nil || !c.run.going() {
+	if c.last().When == nil || !c.run.going() || !c.run.faults.mayPause() {
 		return
 	}
-	a := delayBy(c.run.injector.delayFor(new(feature.Feature), c.between(5*time.Millisecond, longestBusy)))
+	isRace := c.next != nil && len(c.next.Stage.Unless) > 0
+	if c.oneIn(2) && (!isRace || c.oneIn(3)) {
+		return
+	}
+	a := delayBy(c.between(30*time.Millisecond, longestOrdinary))
 	if c.run.faults.mayDelay(a.By) {
 		c.run.act(a, harnessActs)
 	}

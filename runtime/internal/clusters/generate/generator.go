@@ -177,8 +177,11 @@ func (g *Generator) sizeOf(p *Plan) size {
 	if !g.uses(leanRule) {
 		return heavyRun
 	}
-	learnsMasks := p.Views != SomeViews
-	return g.budget.next(p, g.uses(shortRule) && !g.Goal && p.Suspicion == "" && !learnsMasks)
+	if p.Suspicion != "" {
+		return leanRun
+	}
+	learnsMasks, playsEpisodes := p.Views != SomeViews, g.Goal && !g.Table.HasSuspicions()
+	return g.budget.next(p, g.uses(shortRule) && !playsEpisodes && !learnsMasks)
 }
 
 // Play makes the run of a plan.

@@ -135,9 +135,11 @@ func (r *run) drawLoad() {
 	}
 	r.tempo, r.settling = uint(r.oneOf(0, 0, 1, 1, 2, 2, 2, 4)), 400*time.Millisecond
 	r.think, r.spaced = leanThink<<uint(r.oneOf(0, 1, 2, 2, 2)), r.oneIn(2)
-	if r.size == shortRun {
-		r.tempo = min(r.tempo, 1)
-		r.think = shortThink
+	switch {
+	case r.size == shortRun:
+		r.tempo, r.think = min(r.tempo, 1), shortThink
+	case r.plan.Suspicion != "" && len(r.ops) > 0: // it makes the requests that it needs, and all later runs pay for its load
+		r.tempo, r.think = min(r.tempo, 1), shortThink<<uint(r.oneOf(0, 2, 2))
 	}
 }
 

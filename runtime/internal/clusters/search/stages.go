@@ -10,7 +10,7 @@ type stages struct{}
 // demand gives the source most of a search for a suspicion. The other sources keep a share, since it can be wrong.
 func (stages) demand(b *board) float64 {
 	const soughtDemand = 10
-	if b.Goal && !b.opening() {
+	if b.Goal {
 		return soughtDemand
 	}
 	return rareFeatures{}.demand(b)
