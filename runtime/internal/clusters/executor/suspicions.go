@@ -3,6 +3,8 @@
 package executor
 
 import (
+	"regexp"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
@@ -30,6 +32,26 @@ func statesAt(stage *ijon.Stage) []string {
 	}
 	a := &ijon.Annotations()[stage.Place]
 	return []string{a.StateName(), a.NearName()}
+}
+
+var (
+	word = regexp.MustCompile(`[\pL_]\w*`)
+	// negation matches a condition such as "!cfg.Sealed" or "cfg.Storage != Memory", unlike "cfg.Mirror != nil".
+	negation = regexp.MustCompile(`^!|!= *(\w+\.)?([A-Z]|"\w)`)
+)
+
+// wordsOf returns the Words of a stage, which may be nil or at an event.
+func wordsOf(stage *ijon.Stage) map[string]bool {
+	if stage == nil || stage.Place < 0 {
+		return nil
+	}
+	words := map[string]bool{}
+	for _, condition := range ijon.Annotations()[stage.Place].Guard {
+		for _, name := range word.FindAllString(condition, -1) {
+			words[name] = !negation.MatchString(condition)
+		}
+	}
+	return words
 }
 
 // checkSuspicions refuses the suspicions that name what the cluster lacks, with any one setting changed.

@@ -35,7 +35,7 @@ type Feature struct {
 	Trigger *scenario.Trigger // at which a step waits for it, or nil; the caller must not change it
 	Entry   *Entry            // the cheapest scenario that has reached it, or nil
 
-	spares []*Entry // of a stage: further entries, which take turns with Entry
+	ways []*Entry // of a stage: those that take turns as Entry
 
 	Injections int  // the steps that have acted at it
 	Actions    *Row // its row in the cross of states, from its first injection on

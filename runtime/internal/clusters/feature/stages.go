@@ -3,6 +3,7 @@
 package feature
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -18,7 +19,7 @@ const (
 	stageRatio, answeredRatio = 3.0, 1.5
 
 	// One run in so many begins with a new cluster, since all ways so far may be dead ends.
-	newClusterOneIn = 5
+	newClusterOneIn = 4
 
 	// recordShare is the weight of the best near miss or record, where the stage before it has 1. A goroutine can be held only at a stage.
 	recordShare = 0.4
@@ -26,9 +27,9 @@ const (
 	// completeShare is what is left of the turns of a suspicion once a run has passed its last stage.
 	completeShare = 0.25
 
-	// maxSpares bounds the further entries of a stage. Ways to one stage keep different values, and leave the cluster in
-	// different states, so the cheapest may be a dead end.
-	maxSpares = 3
+	// A stage keeps maxWays entries, since they keep different values, and leave the cluster in different states. One makes
+	// room for a new one once runs from it have cost wornTries usual runs.
+	maxWays, wornTries = 6, 3
 )
 
 // A passage is how far the current run has got in a suspicion, and on which server.
@@ -66,8 +67,16 @@ func (t *Table) LatestServer(suspicion string) int {
 	return -1
 }
 
-// Nearness says how much a visit of another topic has to do with passing this stage. It is 0 for most.
+// follows reports whether the topic is the stage after another one.
+func (t *Topic) follows(other *Topic) bool {
+	return t.Stage != nil && other.Stage != nil && t.sharesSuspicion(other) && t.Passed == other.Passed+1
+}
+
+// Nearness says how much a visit of another topic has to do with passing this stage, which may be nil. It is 0 for most.
 func (t *Topic) Nearness(other *Topic) float64 {
+	if t == nil {
+		return 0
+	}
 	const ofStage, ofPlace, ofNearMiss = 1, 0.5, 0.125
 	isAtPlace := slices.Contains(t.Place, other.Name)
 	switch {
@@ -86,12 +95,13 @@ func (t *Table) PickNear(r *mutate.RNG, stage *Topic) *Feature {
 	return t.pickWay(r, func(f *Feature) float64 { return stage.Nearness(f.Topic) })
 }
 
-// PickPlace draws a feature with an entry at the place of some stage of a suspicion, and prefers the rare ones. It returns
-// nil if there is none.
+// PickPlace draws a feature with an entry at a stage of a suspicion or at its place, among those that few runs reach. It
+// returns nil if there is none.
 func (t *Table) PickPlace(r *mutate.RNG, suspicion string) *Feature {
+	const commonShare = 0.5
 	return t.pickWay(r, func(f *Feature) float64 {
 		isAtStage := func(s *Topic) bool { return s.Suspicion == suspicion && s.Stage != nil && s.Nearness(f.Topic) > 0 }
-		if f.IsRecord() || !slices.ContainsFunc(t.topics, isAtStage) {
+		if f.IsRecord() || t.frequency(f) > commonShare || !slices.ContainsFunc(t.topics, isAtStage) {
 			return 0
 		}
 		return 1 / (1 + f.runs)
@@ -110,7 +120,7 @@ func (t *Table) pickWay(r *mutate.RNG, weight func(*Feature) float64) *Feature {
 		return weight(f)
 	})
 	if drawn != nil {
-		drawn.rotateEntries()
+		drawn.drawWay(r)
 	}
 	return drawn
 }
@@ -132,7 +142,7 @@ func (t *Table) PickStage(r *mutate.RNG) (suspicion string, from *Feature) {
 		}
 	}
 	top := Draw(r, furthest, (*Topic).turns)
-	if r.Intn(newClusterOneIn) == 0 {
+	if r.Intn(newClusterOneIn) == 0 || top.states == 0 && r.Intn(4) > 0 {
 		return top.Suspicion, nil
 	}
 	ratio := stageRatio
@@ -160,30 +170,41 @@ func (t *Topic) turns() float64 {
 	return t.Weight
 }
 
-// hasRoomForSpare reports whether the feature is a stage that keeps its entry when it gets another.
-func (f *Feature) hasRoomForSpare() bool {
-	return f.Topic != nil && f.Topic.Suspicion != "" && !f.IsRecord() && len(f.spares) < maxSpares
+// keepsWays reports whether the feature has several entries, which take turns.
+func (f *Feature) keepsWays() bool { return f.Topic != nil && f.Topic.Suspicion != "" }
+
+// addWay offers an entry to such a feature, and reports whether it has taken it. It keeps the cheapest way for each seed.
+// The cheapest of all would mostly be of the smallest cluster, which may be a dead end.
+func (f *Feature) addWay(e *Entry) bool {
+	i := slices.IndexFunc(f.ways, func(way *Entry) bool { return way.Seed == e.Seed || !way.Waits })
+	switch {
+	case i >= 0 && !f.ways[i].yieldsTo(Point{Cost: e.cost}, e.Waits):
+		return false
+	case i >= 0:
+		f.ways[i] = e
+	case !e.Waits && f.ways != nil:
+		return false
+	case len(f.ways) < maxWays:
+		f.ways = append(f.ways, e)
+	default:
+		worn := slices.MaxFunc(f.ways, byTries)
+		if worn.tries < wornTries {
+			return false
+		}
+		f.ways[slices.Index(f.ways, worn)] = e
+	}
+	return true
 }
 
-// lacksWay reports whether the feature is a stage that is to have another entry, whatever that costs.
-func (f *Feature) lacksWay(at Point, waits bool) bool {
-	return f.hasRoomForSpare() && waits && !at.Prefix
-}
+func byTries(a, b *Entry) int { return cmp.Compare(a.tries, b.tries) }
 
-// spareEntry keeps the entry of a stage that is about to get another.
-func (f *Feature) spareEntry() {
-	if f.hasRoomForSpare() && f.Entry != nil && f.Entry.Waits {
-		f.spares = append(f.spares, f.Entry)
-	}
-}
-
-// rotateEntries gives the next entry of a stage its turn. It drops one whose trigger has not come.
-func (f *Feature) rotateEntries() {
-	if len(f.spares) == 0 {
-		return
-	}
-	if f.Entry.Waits {
-		f.spares = append(f.spares, f.Entry)
-	}
-	f.Entry, f.spares = f.spares[0], f.spares[1:]
+// drawWay makes one of the ways the entry. It prefers those that have been tried least, and whose trigger comes.
+func (f *Feature) drawWay(r *mutate.RNG) {
+	const missedWeight = 0.01
+	f.Entry = cmp.Or(Draw(r, f.ways, func(e *Entry) float64 {
+		if !e.Waits {
+			return missedWeight
+		}
+		return 1 / (1 + e.tries)
+	}), f.Entry)
 }

@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // newStagedTable has the suspicion x with three stages, and y with one.
@@ -37,32 +38,29 @@ func TestOpenSuspicionsAndFurtherStagesArePreferred(t *testing.T) {
 		}
 		picks[name]++
 	}
-	for name, want := range map[string]int{"x": 1600, "x/1": 1600, "x/2": 4800, "y": 400, "y/1": 1600} {
+	for name, want := range map[string]int{"x": 2000, "x/1": 1500, "x/2": 4500, "y": 500, "y/1": 1500} {
 		if got := picks[name]; got < want-400 || got > want+400 {
 			t.Errorf("%s is picked %d times, want about %d", name, got, want)
 		}
 	}
 }
 
-func TestTheWaysToAStageTakeTurns(t *testing.T) {
-	table, rng := newStagedTable(), mutate.NewRNG(testseed.Of(1), 0, 0)
-	for steps := 1; steps <= 6; steps++ { // each costs more than those before
-		trial{steps: steps, cost: 100}.play(table, ijon.NamedVisit{Name: "x/1"})
+func TestAStageKeepsAWayForEachSeed(t *testing.T) {
+	var f Feature
+	offer := func(seed uint64, cost float64) bool {
+		return f.addWay(&Entry{Run: &Run{Scenario: &scenario.Scenario{Seed: seed}}, Waits: true, cost: cost})
 	}
-	lengths := func() (sum int) {
-		for range 12 {
-			sum += table.PickPlace(rng, "x").Entry.Length
+	for seed := range uint64(maxWays) {
+		if !offer(seed, float64(100*(1+seed))) {
+			t.Fatalf("the way with seed %d is refused, since it costs more than those before", seed)
 		}
-		return sum
 	}
-	if got := lengths(); got != 3*(1+2+3+4) {
-		t.Errorf("twelve ways have %d steps, want those of the first four, three times each", got)
+	if offer(0, 101) || !offer(0, 99) || offer(maxWays, 1) {
+		t.Error("want only the cheaper way of a seed, and no further seed while the ways are untried")
 	}
-	f := table.All(Written)[0]
-	table.Charge(f, f.Entry, Try{Missed: true})
-	missed := f.Entry.Length
-	if got := lengths(); got != 4*(1+2+3+4-missed) {
-		t.Errorf("twelve ways have %d steps, after that of %d steps has missed the stage", got, missed)
+	f.ways[2].tries = wornTries
+	if !offer(maxWays, 1000) || f.ways[2].Seed != maxWays {
+		t.Error("a way that has been tried does not make room")
 	}
 }
 

@@ -30,8 +30,10 @@ type Topic struct {
 	Passed    int    // how many stages of that a run has passed there
 	Completes bool   // those are all
 
-	Stage *ijon.Stage // if it is one
-	Place []string    // the names of the topics of a stage's annotation: its visits, and its near misses
+	Stage *ijon.Stage     // if it is one
+	After *Topic          // the next stage, or nil
+	Words map[string]bool // the names in the clause if of its annotation; false for those that it negates
+	Place []string        // the names of the topics of a stage's annotation: its visits, and its near misses
 
 	RareCall string // the rare system call that it stands for, or ""
 	Callers  string // the system call whose callers are its values, or ""
@@ -76,6 +78,9 @@ func (t *Table) addTopic(topic Topic) {
 		return
 	}
 	topic.values = map[valueOn]*Feature{}
+	if i := slices.IndexFunc(t.topics, topic.follows); i >= 0 {
+		t.topics[i].After = &topic
+	}
 	t.topics, t.named[topic.Name] = append(t.topics, &topic), &topic
 	if topic.RareCall != "" {
 		t.addRareCall(&topic)

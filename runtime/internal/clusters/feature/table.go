@@ -110,7 +110,7 @@ func (t *Table) remove(f *Feature) {
 	if f.Cases != nil {
 		f.Cases.lost = true
 	}
-	f.Kind, f.Entry, f.Cases, f.listed = Plain, nil, nil, 0
+	f.Kind, f.Entry, f.ways, f.Cases, f.listed = Plain, nil, nil, nil, 0
 }
 
 // derivedWeight is what a run from the scenario of a feature counts for the rarity of those that it reaches.
@@ -163,7 +163,7 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 		f.sampled, t.sampled = true, append(t.sampled, f)
 	}
 	at.Cost += stepCost * float64(at.Step)
-	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && (f.Entry.yieldsTo(at, waits) || f.lacksWay(at, waits)) {
+	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && (f.Entry.yieldsTo(at, waits) || f.keepsWays() && !at.Prefix) {
 		f.offer, t.offers = t.runs, append(t.offers, offer{f, at, waits})
 	}
 }
@@ -227,8 +227,11 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 			longest := slices.MaxFunc(t.offers, func(a, b offer) int { return a.Step - b.Step })
 			run = e.Run.first(longest.Step)
 		}
-		f.spareEntry()
-		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, Server: o.server, cost: o.Cost}
+		entry := &Entry{Run: run, Length: o.Step, Waits: o.waits, Server: o.server, cost: o.Cost}
+		if f.keepsWays() && !f.addWay(entry) {
+			continue
+		}
+		f.Entry = entry
 		if e.Failed {
 			f.Entry.tries = patience
 			f.effort += failedEffort

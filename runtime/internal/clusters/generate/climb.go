@@ -35,7 +35,7 @@ func Climb(r *run) {
 		c.caller.focusOnNewObject()
 		c.awaitService()
 	}
-	c.next = c.Table.NextStage(c.plan.Suspicion)
+	c.next, c.resets = c.Table.NextStage(c.plan.Suspicion), true
 	c.holdGoroutine()
 	for c.next != nil && c.passNext() {
 		c.next = c.Table.NextStage(c.plan.Suspicion)
@@ -82,13 +82,16 @@ func (c *climber) passNext() bool {
 			clear(idle)
 		}
 		yields[i].cost += (c.at.Cost - c.began) / c.budget.overhead()
-		if c.Table.NextStage(c.plan.Suspicion) != c.next {
+		if c.hasPassed() {
 			yields[i].passes++
 			return true
 		}
 	}
 	return false
 }
+
+// hasPassed reports whether the next stage has come.
+func (c *climber) hasPassed() bool { return c.Table.NextStage(c.plan.Suspicion) != c.next }
 
 // storyServer draws a server. That is mostly the one of the latest stage, since stages mostly name the same one.
 func (r *runState) storyServer() int {
@@ -102,12 +105,12 @@ func (r *runState) storyServer() int {
 	return machine
 }
 
-// settingsToClimb chooses the settings of a new cluster for a suspicion. Half of the time they are mostly those with which
+// settingsToClimb chooses the settings of a new cluster for a suspicion. They are mostly those with which
 // some run has reached one of its places, since a way to the first stages may have settings that rule out a later one.
 func (g *Generator) settingsToClimb(suspicion string) func(scope.Setting) string {
-	const redrawOneIn = 8
+	const redrawOneIn = 5
 	place := g.Table.PickPlace(g.RNG, suspicion)
-	if place == nil || g.RNG.Intn(2) == 0 {
+	if place == nil || g.RNG.Intn(3) == 0 {
 		return g.drawSetting
 	}
 	return func(s scope.Setting) string {
