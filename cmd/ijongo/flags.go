@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -146,6 +147,18 @@ func (l *list) String() string { return strings.Join(*l, " ") }
 func (l *list) Set(s string) error {
 	*l = append(*l, s)
 	return nil
+}
+
+// sidecarList is the flag -annotations. Other flags take lists with commas, but the name of a file may have one.
+type sidecarList list
+
+func (l *sidecarList) String() string { return (*list)(l).String() }
+
+func (l *sidecarList) Set(file string) error {
+	if _, err := os.Stat(file); err != nil && strings.Contains(file, ".ijon,") {
+		return errors.New("no such file (repeat the flag for each file)")
+	}
+	return (*list)(l).Set(file)
 }
 
 // A size is a flag for a number of bytes: 2GB, 512MB, 1048576.

@@ -27,7 +27,7 @@ func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
 
 // buildFlags replace the other recorded flags of the build.
 func (a *inputArg) buildFlags() {
-	a.fs.Var((*list)(&a.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the recorded files; may be repeated")
+	a.fs.Var((*sidecarList)(&a.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the recorded files; may be repeated")
 	a.fs.StringVar(&a.Instrument, "instrument", "", "also instrument the packages that match `PATTERNS`, separated by commas")
 	a.fs.BoolVar(&a.Race, "race", false, "build servers, or nodes with goroutines, with the race detector")
 	skipFlag(a.fs, (*list)(&a.Skip))

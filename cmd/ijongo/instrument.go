@@ -110,7 +110,7 @@ func hookFlag(fs *flag.FlagSet, c *rewrite.Config) {
 }
 
 func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
-	fs.Var((*list)(&c.Sidecars), "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files, and instrument the module that the file names; may be repeated")
+	fs.Var((*sidecarList)(&c.Sidecars), "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files, and instrument the module that the file names; may be repeated")
 }
 
 // parsePackages parses the arguments of a command that takes packages.

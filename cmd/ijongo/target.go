@@ -30,7 +30,7 @@ func checkoutSource(stderr io.Writer) target.Source { return target.Source{Logf:
 func targetFlags(fs *flag.FlagSet, s *target.Spec) {
 	i := &s.Info
 	fs.StringVar(&s.Run, "run", "", "use the harness whose name matches `REGEXP`, if there are several")
-	fs.Var((*list)(&i.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the package's own .ijon files; may be repeated")
+	fs.Var((*sidecarList)(&i.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the package's own .ijon files; may be repeated")
 	fs.StringVar(&i.Dictionary, "dict", "", "try the words in `FILE`, a dictionary of AFL++ or libFuzzer (also FILE@LEVEL, or a directory), as well as the constants of the code")
 	fs.StringVar(&i.Instrument, "instrument", "", "also instrument the packages that match `PATTERNS`, separated by commas; the value none keeps annotations but adds no coverage counters")
 	skipFlag(fs, (*list)(&i.Skip))

@@ -41,7 +41,7 @@ type testFlags struct {
 func (f *testFlags) set() *flag.FlagSet {
 	fs := newFlags("test")
 	fs.StringVar(&f.dir, "dir", "", "keep the instrumented copy and the coverage in `DIR` (default "+gotest.DefaultDir+" in the root of the module)")
-	fs.Var(&f.annotations, "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files; may be repeated")
+	fs.Var((*sidecarList)(&f.annotations), "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files; may be repeated")
 	fs.Uint64Var(&f.buggify, "buggify", 1, "let `SEED` decide which //ijon:buggify annotations fire; 0 turns them all off")
 	withFlag(fs, &f.with)
 	fs.Float64Var(&f.keepBins, "keep-bins", 0, "fail if the scenarios that ijongo cmin -goal has saved hit less than `PERCENT` of the saved bins of a goal (default 50)")
