@@ -47,7 +47,7 @@ var Figures = []Figure{
 	},
 	{
 		Name: "closure", About: "the bins of two goals on hashicorp/raft",
-		Sets: []string{Closure}, Arms: []string{runner.Random, runner.Default, "goal-election", "goal-recovery"},
+		Sets: []string{Closure}, Optional: []string{Untuned}, Arms: []string{runner.Random, runner.Default, "goal-election", "goal-recovery"},
 		Limit: seconds(600), tables: (*report).goals,
 	},
 	{

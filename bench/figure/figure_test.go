@@ -123,7 +123,7 @@ func TestReports(t *testing.T) {
 			`(?s)field \| bugs \| arm \| 1 of 2 \| 1 of 2 \| 2 of 4 .*field \| bugs \| arm \| 1 \| 3.00`,
 		},
 		{
-			"closure", "raft-goals", campaigns("raft-goals", firsts{"election: cross a": 60}), campaigns("raft-goals", firsts{"election: cross a": 12}),
+			"closure", "hashicorp-goals", campaigns("hashicorp-goals", firsts{"election: cross a": 60}), campaigns("hashicorp-goals", firsts{"election: cross a": 12}),
 			`election \| 1 \| 60, 60 \| 12, 12`,
 		},
 	} {

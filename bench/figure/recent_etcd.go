@@ -1,6 +1,10 @@
 package figure
 
-import "github.com/ijongo/ijongo/cmd/bench/runner"
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+)
 
 // recentEtcd has the bugs that the scenarios in examples/etcd/everything/found show in v3.6.1.
 // v3.7.5 has none of them.
@@ -29,7 +33,8 @@ var recentEtcd = runner.Subject{
 		},
 		{
 			Name: "etcd-20650", Failure: "revisions follow real time|agrees with the history|agree on the data|recover v3 backend",
-			Stages: stagesOf("etcd-20650"), // found/defragmented-snapshot.scenario
+			Stages:   stagesOf("etcd-20650"), // found/defragmented-snapshot.scenario
+			Evidence: snapshotAtDefragment(), // its last stage misses some orders of the two
 		},
 		{
 			Name: "etcd-21432", Failure: "no request that may have succeeded has written|a request that is refused has no effect",
@@ -40,4 +45,20 @@ var recentEtcd = runner.Subject{
 			Stages: stagesOf("etcd-21667"), // found/member-down.scenario
 		},
 	},
+}
+
+// snapshotAtDefragment matches a timeline in which a member installs a snapshot within some lines of
+// its defragmentation, and is restarted later.
+func snapshotAtDefragment() string {
+	const (
+		snapshot   = ` NAME\| .*apply\.snapshot: true`
+		defragment = `do Maintenance\.Defragment.* on NAME`
+		soon       = `\n(.*\n){0,100}?.*`
+		pattern    = `(` + snapshot + soon + defragment + `|` + defragment + soon + snapshot + `)\n(?s:.*)\| start NAME\n`
+	)
+	var patterns []string
+	for machine := range strings.SplitSeq("abcdef", "") {
+		patterns = append(patterns, strings.ReplaceAll(pattern, "NAME", machine))
+	}
+	return strings.Join(patterns, "|")
 }

@@ -3,6 +3,7 @@ package figure
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -43,5 +44,26 @@ func TestRecentEtcdScenarios(t *testing.T) {
 	}
 	if recent != len(recentEtcd.Bugs) {
 		t.Errorf("%d scenarios for %d bugs", recent, len(recentEtcd.Bugs))
+	}
+}
+
+func TestSnapshotAtDefragment(t *testing.T) {
+	const (
+		snapshot   = "3.6 c|     ijon point apply.snapshot: true\n"
+		defragment = "3.7 harness| step 1: do Maintenance.Defragment ctx=10s on c\n"
+		start      = "4.8 harness| start c\n"
+		other      = "3.8 a->b| GET /members HTTP/1.1\n"
+	)
+	evidence := regexp.MustCompile(snapshotAtDefragment())
+	for timeline, want := range map[string]bool{
+		snapshot + defragment + start:                                     true,
+		defragment + other + snapshot + other + start:                     true,
+		start + snapshot + defragment:                                     false,
+		snapshot + strings.Replace(defragment, "on c", "on b", 1) + start: false,
+		snapshot + strings.Repeat(other, 200) + defragment + start:        false,
+	} {
+		if got := evidence.MatchString(timeline); got != want {
+			t.Errorf("%.300q: %v, want %v", timeline, got, want)
+		}
 	}
 }

@@ -27,7 +27,7 @@ var recentNATS = runner.Subject{
 			Name: "nats-8413", Failure: streamReplicas + "|servers have the assets that are listed|every server is healthy",
 			Stages: stagesOf("nats-8413"), // found/recreated-stream.scenario
 		},
-		// It takes a stream named obs, which the harness does not draw.
+		// It takes a durable name of over 255 bytes, which the harness does not draw.
 		{
 			Name: "nats-8491", Failure: "streams outlast a restart: obs:",
 			Stages: stagesOf("nats-8491"), // found/rejected-consumer.scenario

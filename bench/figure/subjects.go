@@ -27,6 +27,7 @@ const (
 	Field      = "field"      // bugs without an upstream report, in the newest releases
 	Effort     = "effort"     // servers on which a search is judged by what it has checked
 	Closure    = "closure"    // hashicorp/raft with two goals
+	Untuned    = "untuned"    // the same with two others, on which the search was not tuned
 	Released   = "released"   // the bugs of a release of relab/hotstuff
 	Injected   = "injected"   // planted bugs
 	Simulator  = "simulator"  // etcd/raft with a fault, in its specialized simulator
@@ -34,10 +35,13 @@ const (
 	Unmodified = "unmodified" // etcd/raft as it is
 )
 
-var (
-	hashicorp = runner.Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-raft.ijon")}
-	raftGoals = runner.Build{Name: "hashicorp-goals", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-goals.ijon")}
-)
+var hashicorp = runner.Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-raft.ijon")}
+
+// raftGoals is hashicorp/raft with the goals of a frozen sidecar.
+func raftGoals(set, name string) runner.Subject {
+	build := runner.Build{Name: name, Dir: hashicorp.Dir, Sidecars: frozen(name + ".ijon")}
+	return runner.Subject{Name: name, Set: set, Build: build, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true}
+}
 
 // example is a harness with the annotations that lie beside it.
 func example(name string, instrument ...string) runner.Build {
@@ -71,5 +75,6 @@ var (
 var Subjects = slices.Concat(field, effort, []runner.Subject{
 	recentNATS,
 	recentEtcd,
-	{Name: "raft-goals", Set: Closure, Build: raftGoals, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true},
+	raftGoals(Closure, "hashicorp-goals"),
+	raftGoals(Untuned, "hashicorp-untuned"),
 })

@@ -60,14 +60,15 @@ func recentSubjects() (list []runner.Subject, err error) {
 	return list, nil
 }
 
-// withLastStages returns bugs whose evidence is their last stage, since several of them fail the same check.
+// withLastStages returns bugs whose evidence is their last stage, unless they have other evidence. Several of them
+// fail the same check.
 func withLastStages(bugs []runner.Bug) (list []runner.Bug, err error) {
 	for _, b := range bugs {
 		stages, err := runner.ReadStages(b.Stages)
 		if err != nil {
 			return nil, err
 		}
-		b.Evidence = "ijon cover " + stages[len(stages)-1].Name + ":"
+		b.Evidence = cmp.Or(b.Evidence, "ijon cover "+stages[len(stages)-1].Name+":")
 		list = append(list, b)
 	}
 	return list, nil

@@ -46,6 +46,7 @@ var Arms = []Arm{
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
 	{Name: "goal-replication", About: "default, with -goal replication", Goal: "replication"},
+	{Name: "goal-leadership", About: "default, with -goal leadership", Goal: "leadership"},
 	{Name: "goal-reads", About: "default, with -goal reads", Goal: "reads"},
 }
 
