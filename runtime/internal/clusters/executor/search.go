@@ -146,7 +146,7 @@ func topics(goal string) (all []feature.Topic) {
 		}
 		if d.Suspicion != nil && !minor {
 			t.Suspicion, t.Passed, t.Completes, t.Written = d.Suspicion.Name, d.Passed, d.Passed == len(d.Suspicion.Stages), true
-			t.Stage, t.Place, t.Words = d.Stage, statesAt(d.Stage), wordsOf(d.Stage)
+			describeStage(&t, d.Stage)
 		}
 		t.Valued, t.Changes, t.Spans = d.AnyValue || len(d.Bins) > 0, d.Holds && len(d.Bins) > 0, d.Group != 0
 		if d.Near { // every property has one, whether or not it was meant to guide

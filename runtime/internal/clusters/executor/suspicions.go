@@ -6,6 +6,7 @@ import (
 	"regexp"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
@@ -25,9 +26,9 @@ func placesOf(goal string) map[string]bool {
 	return names
 }
 
-// statesAt returns the names of the states of a stage's annotation. The stage may be nil, or at an event.
+// statesAt returns the names of the states of a stage's annotation, if it has one.
 func statesAt(stage *ijon.Stage) []string {
-	if stage == nil || stage.Place < 0 {
+	if stage.Place < 0 {
 		return nil
 	}
 	a := &ijon.Annotations()[stage.Place]
@@ -35,23 +36,29 @@ func statesAt(stage *ijon.Stage) []string {
 }
 
 var (
-	word = regexp.MustCompile(`[\pL_]\w*`)
+	nodeName = regexp.MustCompile(` on (\S+)`)
+	word     = regexp.MustCompile(`[\pL_]\w*`)
 	// negation matches a condition such as "!cfg.Sealed" or "cfg.Storage != Memory", unlike "cfg.Mirror != nil".
 	negation = regexp.MustCompile(`^!|!= *(\w+\.)?([A-Z]|"\w)`)
 )
 
-// wordsOf returns the Words of a stage, which may be nil or at an event.
-func wordsOf(stage *ijon.Stage) map[string]bool {
-	if stage == nil || stage.Place < 0 {
-		return nil
+// describeStage gives a topic what a search has to know of its stage, unless that is nil.
+func describeStage(t *feature.Topic, stage *ijon.Stage) {
+	if stage == nil {
+		return
 	}
-	words := map[string]bool{}
+	t.Stage, t.Place, t.Words = stage, statesAt(stage), map[string]bool{}
+	if on := nodeName.FindStringSubmatch(stage.Text); on != nil {
+		t.Node = on[1]
+	}
+	if stage.Place < 0 {
+		return
+	}
 	for _, condition := range ijon.Annotations()[stage.Place].Guard {
 		for _, name := range word.FindAllString(condition, -1) {
-			words[name] = !negation.MatchString(condition)
+			t.Words[name] = !negation.MatchString(condition)
 		}
 	}
-	return words
 }
 
 // checkSuspicions refuses the suspicions that name what the cluster lacks, with any one setting changed.

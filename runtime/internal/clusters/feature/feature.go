@@ -161,8 +161,9 @@ type Entry struct {
 	Unplayed bool // it is from the corpus on disk, and this search has not played it yet
 	Server   int  // the index of the machine on which a state has come, or -1 for the clients
 
-	cost  float64 // of playing it from the start, in scheduling steps
-	tries float64 // the cost of the runs from it, in usual runs
+	passage passage // of the way to a stage
+	cost    float64 // of playing it from the start, in scheduling steps
+	tries   float64 // the cost of the runs from it, in usual runs
 }
 
 // patience is the effort after which an entry yields to one that costs twice as much. The cheapest

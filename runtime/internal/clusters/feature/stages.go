@@ -4,9 +4,11 @@ package feature
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
@@ -16,7 +18,7 @@ import (
 const (
 	// A stage is drawn stageRatio times as often as the one before it. Once runs have passed all stages without harm, other
 	// ways to the last one matter more.
-	stageRatio, answeredRatio = 3.0, 1.5
+	stageRatio, answeredRatio = 3.0, 1.0
 
 	// One run in so many begins with a new cluster, since all ways so far may be dead ends.
 	newClusterOneIn = 4
@@ -32,21 +34,26 @@ const (
 	maxWays, wornTries = 6, 3
 )
 
-// A passage is how far the current run has got in a suspicion, and on which server.
-type passage struct{ passed, server int }
+// A passage is how far a run has got in a suspicion.
+type passage struct {
+	passed  int
+	servers map[string]int // by the Node of each stage, and by "" for the latest; never changed, since entries share it
+}
 
-// notePassage takes a visit of a topic, which may be nil. A near miss shows that the stage before it was passed.
-func (t *Table) notePassage(topic *Topic, server int) {
-	if topic == nil || topic.Suspicion == "" {
-		return
+// notePassage takes a visit of a topic on the server with an index, or on the clients. It returns the passage of the
+// topic's suspicion.
+func (t *Table) notePassage(topic *Topic, server int) passage {
+	p := t.passages[topic.Suspicion]
+	if topic.Stage == nil || topic.Passed <= p.passed {
+		return p
 	}
-	latest, known := t.passages[topic.Suspicion]
-	if topic.Passed > latest.passed {
-		if server < 0 && known {
-			server = latest.server
-		}
-		t.passages[topic.Suspicion] = passage{topic.Passed, server}
+	servers := map[string]int{}
+	maps.Copy(servers, p.servers)
+	if server >= 0 {
+		servers[""], servers[topic.Node] = server, server
 	}
+	t.passages[topic.Suspicion] = passage{topic.Passed, servers}
+	return t.passages[topic.Suspicion]
 }
 
 // NextStage returns the stage of a suspicion after the furthest one that the current run has passed, or nil after the last.
@@ -59,12 +66,16 @@ func (t *Table) NextStage(suspicion string) *Topic {
 	return nil
 }
 
-// LatestServer returns the index of the server on which the current run has got furthest in a suspicion, or -1.
-func (t *Table) LatestServer(suspicion string) int {
-	if latest, known := t.passages[suspicion]; known {
-		return latest.server
-	}
-	return -1
+// ServerOf returns the index of the server that a name of a suspicion stands for in the current run, if it knows that. The
+// name "" stands for the server of the latest stage.
+func (t *Table) ServerOf(suspicion, node string) (server int, known bool) {
+	server, known = t.passages[suspicion].servers[node]
+	return server, known
+}
+
+// IsRequest reports whether the topic is a stage at a request. It may be nil.
+func (t *Topic) IsRequest() bool {
+	return t != nil && t.Stage != nil && t.Stage.Place == ijon.PlaceRequest
 }
 
 // follows reports whether the topic is the stage after another one.
@@ -130,8 +141,8 @@ func (t *Table) HasSuspicions() bool {
 	return slices.ContainsFunc(t.topics, func(topic *Topic) bool { return topic.Stage != nil })
 }
 
-// PickStage draws a suspicion, and then one of its features that has an entry. It prefers the furthest stages. The
-// feature is nil if the run is to begin with a new cluster.
+// PickStage draws a suspicion, and then one of its features that has an entry. It prefers the furthest stages, and
+// those that have had little effort. The feature is nil if the run is to begin with a new cluster.
 func (t *Table) PickStage(r *mutate.RNG) (suspicion string, from *Feature) {
 	var furthest []*Topic // of each suspicion: the furthest stage that runs have passed, or else the first
 	for _, topic := range t.topics {
@@ -153,7 +164,13 @@ func (t *Table) PickStage(r *mutate.RNG) (suspicion string, from *Feature) {
 		if !f.Topic.sharesSuspicion(top) {
 			return 0
 		}
-		return math.Pow(ratio, float64(f.Topic.Passed-top.Passed))
+		behind := top.Passed - f.Topic.Passed
+		if f.Topic.IsRequest() { // any run can make that, and one from the stage before may hold a goroutine meanwhile
+			behind++
+		} else if f.Topic.After.IsRequest() && behind > 0 {
+			behind--
+		}
+		return math.Pow(ratio, -float64(behind)) / (wornTries + f.effort)
 	})
 }
 

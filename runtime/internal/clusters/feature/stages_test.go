@@ -16,7 +16,7 @@ func newStagedTable() *Table {
 	stage := new(ijon.Stage)
 	return New(Config{Topics: []Topic{
 		{Name: "role", Weight: 1, Written: true},
-		{Name: "x/1", Weight: 1, Written: true, Suspicion: "x", Passed: 1, Stage: stage},
+		{Name: "x/1", Weight: 1, Written: true, Suspicion: "x", Passed: 1, Stage: stage, Node: "n"},
 		{Name: "x/2", Weight: 1, Written: true, Suspicion: "x", Passed: 2, Stage: stage, Place: []string{"role"}},
 		{Name: "x/3", Weight: 1, Written: true, Suspicion: "x", Passed: 3, Completes: true, Stage: stage},
 		{Name: "y/1", Weight: 1, Written: true, Suspicion: "y", Passed: 1, Completes: true, Stage: stage},
@@ -71,12 +71,12 @@ func TestARunKnowsItsNextStage(t *testing.T) {
 		t.Errorf("after the first stages come %v and %v, want x/2 and none", x, y)
 	}
 	table.Begin(nil)
-	if next := table.NextStage("x"); next.Name != "x/1" || table.LatestServer("x") != -1 {
-		t.Errorf("a new cluster waits for %s, after a stage on server %d", next.Name, table.LatestServer("x"))
+	if _, known := table.ServerOf("x", "n"); known || table.NextStage("x").Name != "x/1" {
+		t.Errorf("a new cluster waits for %s, and knows n: %v", table.NextStage("x").Name, known)
 	}
 	table.Begin(table.All(Written)[0])
-	if next := table.NextStage("x"); next.Name != "x/2" {
-		t.Errorf("a run from x/1 waits for %s", next.Name)
+	if _, known := table.ServerOf("x", "n"); !known || table.NextStage("x").Name != "x/2" {
+		t.Errorf("a run from x/1 waits for %s, and knows n: %v", table.NextStage("x").Name, known)
 	}
 }
 

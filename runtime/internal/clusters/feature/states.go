@@ -31,6 +31,7 @@ type Topic struct {
 	Completes bool   // those are all
 
 	Stage *ijon.Stage     // if it is one
+	Node  string          // the name after a stage's "on", or ""
 	After *Topic          // the next stage, or nil
 	Words map[string]bool // the names in the clause if of its annotation; false for those that it negates
 	Place []string        // the names of the topics of a stage's annotation: its visits, and its near misses
@@ -166,8 +167,7 @@ func (t *Table) NoteStates(m *monitor.Monitor, at Point, credit func(request int
 		if f == nil {
 			return
 		}
-		at.Step, at.server = when.Step, when.Server
-		t.notePassage(f.Topic, when.Server)
+		at.Step, at.server, at.passage = when.Step, when.Server, t.notePassage(f.Topic, when.Server)
 		t.reach(f, at, !f.Topic.Spans || !at.Over)
 		if when.Request != 0 && f.Topic.Written {
 			credit(when.Request, f.Topic)

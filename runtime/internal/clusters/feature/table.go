@@ -60,7 +60,8 @@ type Point struct {
 	Over   bool    // it is past its last step
 	Quiet  bool    // it has had no fault or delay
 
-	server int // the index of the machine of a visit, or -1 for the clients
+	server  int     // the index of the machine of a visit, or -1 for the clients
+	passage passage // of the suspicion that the visit belongs to
 }
 
 // An offer is a point of the current run that may become the entry of a feature.
@@ -123,7 +124,9 @@ func (t *Table) Begin(from *Feature) {
 	clear(t.passages)
 	if from != nil {
 		t.weight, t.rung = derivedWeight, from.rung+1
-		t.notePassage(from.Topic, from.Entry.Server) // a run from a snapshot does not visit it again
+	}
+	if from != nil && from.keepsWays() { // a run from a snapshot does not pass those stages again
+		t.passages[from.Topic.Suspicion] = passage{from.Topic.Passed, from.Entry.passage.servers}
 	}
 	t.runs, t.weights = t.runs+1, t.weights+t.weight
 	t.offers, t.unchecked, t.found = t.offers[:0], t.unchecked[:0], [numKinds]int{}
@@ -227,7 +230,7 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 			longest := slices.MaxFunc(t.offers, func(a, b offer) int { return a.Step - b.Step })
 			run = e.Run.first(longest.Step)
 		}
-		entry := &Entry{Run: run, Length: o.Step, Waits: o.waits, Server: o.server, cost: o.Cost}
+		entry := &Entry{Run: run, Length: o.Step, Waits: o.waits, Server: o.server, passage: o.passage, cost: o.Cost}
 		if f.keepsWays() && !f.addWay(entry) {
 			continue
 		}

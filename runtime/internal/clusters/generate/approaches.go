@@ -52,11 +52,28 @@ func (c *climber) causeEvent() {
 		c.run.waitUntil(c.run.faults.end)
 	case verbs != nil:
 		a := c.run.faults.timedFault(server, func(w *way) float64 { return oneIf(slices.Contains(verbs, w.verb)) * isAway(w) })
-		if a.Verb != scenario.Wait {
-			a.For = c.eventLength()
-			c.run.injectFault(a, c.between(time.Millisecond, 20*time.Millisecond))
+		if a.Verb == scenario.Wait {
+			return
+		}
+		a.For = c.eventLength()
+		if c.mayLoseMachine() && c.oneIn(2) {
+			const losingSeed = 0
+			c.last().Action = a
+			c.run.stayDown(losingSeed)
+			a = c.last().Action
+		}
+		c.run.injectFault(a, c.between(time.Millisecond, 20*time.Millisecond))
+	}
+}
+
+// mayLoseMachine reports whether the harness has checks without one machine, and no stage from the next on awaits a start.
+func (c *climber) mayLoseMachine() bool {
+	for t := c.next; t != nil; t = t.After {
+		if t.Stage.Place == ijon.PlaceStart {
+			return false
 		}
 	}
+	return c.WithoutOne && !c.run.faults.outage
 }
 
 // eventLength draws how long the fault of the next stage lasts. It is long if later stages have to come before its end.

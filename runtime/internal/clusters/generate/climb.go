@@ -4,8 +4,10 @@ package generate
 
 import (
 	"slices"
+	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 )
@@ -39,6 +41,9 @@ func Climb(r *run) {
 	c.holdGoroutine()
 	for c.next != nil && c.passNext() {
 		c.next = c.Table.NextStage(c.plan.Suspicion)
+		if r.faults.outage && c.oneIn(2) { // the checks without that machine may pass the other stages
+			return
+		}
 	}
 	if c.next == nil && !c.oneIn(3) { // the harm may show only in a later request, or after a restart
 		FewRequests(r)
@@ -52,14 +57,20 @@ func (c *climber) holdGoroutine() {
 	if c.last().When == nil || !c.run.going() || !c.run.faults.mayPause() {
 		return
 	}
-	isRace := c.next != nil && len(c.next.Stage.Unless) > 0
-	if c.oneIn(2) && (!isRace || c.oneIn(3)) {
+	isUrgent := c.next != nil && (isRace(c.next) || c.next.IsRequest() && isRace(c.next.After))
+	if c.oneIn(2) && (!isUrgent || c.oneIn(3)) {
 		return
 	}
 	a := delayBy(c.between(30*time.Millisecond, longestOrdinary))
 	if c.run.faults.mayDelay(a.By) {
 		c.run.act(a, harnessActs)
 	}
+}
+
+// isRace reports whether a stage has to come before some place, or during a call. The stage may be nil.
+func isRace(t *feature.Topic) bool {
+	forbidsPlace := func(end ijon.Stage) bool { return end.Place >= 0 }
+	return t != nil && (slices.ContainsFunc(t.Stage.Unless, forbidsPlace) || strings.Contains(t.Stage.Text, "inside("))
 }
 
 // passNext tries approaches until the run passes the next stage, and reports whether it has. It prefers those that have
@@ -93,16 +104,22 @@ func (c *climber) passNext() bool {
 // hasPassed reports whether the next stage has come.
 func (c *climber) hasPassed() bool { return c.Table.NextStage(c.plan.Suspicion) != c.next }
 
-// storyServer draws a server. That is mostly the one of the latest stage, since stages mostly name the same one.
+// storyServer draws a server. In a run for a suspicion that is mostly the one that the next stage names, or else often that
+// of the latest stage. The run knows only the first passage of each stage, and another attempt may be the one that counts.
 func (r *runState) storyServer() int {
-	machine := r.RNG.Intn(len(r.Machines))
-	if r.plan.Suspicion == "" {
-		return machine
+	drawn, suspicion := r.RNG.Intn(len(r.Machines)), r.plan.Suspicion
+	if suspicion == "" {
+		return drawn
 	}
-	if latest := r.Table.LatestServer(r.plan.Suspicion); latest >= 0 && latest < len(r.Machines) && !r.oneIn(3) {
+	if next := r.Table.NextStage(suspicion); next != nil && next.Node != "" {
+		if named, known := r.Table.ServerOf(suspicion, next.Node); known && !r.oneIn(6) {
+			return named
+		}
+	}
+	if latest, known := r.Table.ServerOf(suspicion, ""); known && r.oneIn(2) {
 		return latest
 	}
-	return machine
+	return drawn
 }
 
 // settingsToClimb chooses the settings of a new cluster for a suspicion. They are mostly those with which

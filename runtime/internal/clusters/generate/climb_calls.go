@@ -66,6 +66,9 @@ func (c *climber) callOn(server int, o *op) {
 	if o == nil || !c.run.going() {
 		return
 	}
+	if (c.run.faults.away(c.at.Now)|c.at.Off)>>uint(server)&1 != 0 && !c.oneIn(4) {
+		server = c.caller.callee()
+	}
 	object := c.caller.objectFor(o)
 	c.caller.args.options = map[*op][]*operation.Arg{}
 	c.caller.prepare(o, object, 0)

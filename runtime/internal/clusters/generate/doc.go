@@ -36,6 +36,13 @@
 // (episode_model.go). Each state keeps the episodes that have led to it, and edits of those (episode_edits.go) reach
 // the holes next to it (goal.go).
 //
+// # Suspicions
+//
+// A run for a suspicion climbs (climb.go): it tries approaches to the next stage until that comes, and then goes on to the
+// one after it. An approach is the event that the stage names, the steps that have led to its place in another run, a
+// wait, a fault (approaches.go), or some requests (climb_calls.go). No visit of a stage can claim a step, so a goroutine
+// is held at a stage only at the end of a prefix.
+//
 // # The sweep
 //
 // Four crosses list the simple things that a search tries once each (sweep.go):

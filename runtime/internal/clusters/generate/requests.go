@@ -105,12 +105,13 @@ func (cr *caller) noteRequest(step int) {
 		return
 	}
 	c := &request{op: o, args: s.Args, object: o.objectOf(s.Args, cr.requests.focus), machine: cr.at.It, step: step}
+	hasRareName := func() bool { return c.object == maxObjects && o.objectArg != nil }
 	for object, name := range cr.requests.renamed {
-		if c.object == maxObjects && name != "" && name == o.objectName(s.Args) {
+		if hasRareName() && name != "" && name == o.objectName(s.Args) {
 			c.object = object
 		}
 	}
-	if free := bits.TrailingZeros64(^cr.requests.used); c.object == maxObjects && step < cr.prefix && free < cr.objects {
+	if free := bits.TrailingZeros64(^cr.requests.used); hasRareName() && step < cr.prefix && free < cr.objects {
 		c.object, cr.requests.renamed[free] = free, o.objectName(s.Args) // the run of the prefix has renamed it
 	}
 	if len(s.Target.Names) > 0 {

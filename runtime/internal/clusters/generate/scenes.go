@@ -206,13 +206,8 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 	}
 	step := r.last()
 	step.Action = a
-	mayStay := r.plan.Prefix == nil && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn))
-	if mayStay {
-		mayStay = r.StayDown(step, r.at.It, r.s.Seed, r.at.State)
-	}
-	if mayStay {
-		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
-		r.faults.staysDown = step.Outage
+	if r.plan.Prefix == nil && r.plan.Suspicion == "" && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn)) {
+		r.stayDown(r.s.Seed)
 	}
 	reset := scenario.Action{Verb: scenario.Reset, Target: a.Target, Other: a.Other, For: scenario.Open}
 	if a.Verb != scenario.Partition || !r.resets || !r.oneIn(2) {
@@ -221,4 +216,12 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 	}
 	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
 	r.act(r.faults.repeated(reset), wait)
+}
+
+// stayDown makes the crash of the last step outlast the other faults, or the run, if the cluster allows that for a seed.
+func (r *run) stayDown(seed uint64) {
+	if step := r.last(); r.StayDown(step, r.at.It, seed, r.at.State) {
+		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
+		r.faults.staysDown = step.Outage
+	}
 }

@@ -17,7 +17,7 @@
 //	cases.go   the next open case of the sweep
 //	rare.go    the scenario of a rare feature, and further steps
 //	near.go    an edit of a scenario that the user has committed
-//	stages.go  the scenario of a stage of a suspicion, and further steps
+//	stages.go  steps towards the next stage of a suspicion
 //	goal.go    the episodes that lead to a goal
 //
 // Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
@@ -39,7 +39,7 @@
 //	revisit   plays the scenario of the state or gap with the fewest visits, and tries one of its open cases
 //	inject    plays the scenario of a state, and adds the fault or operation that has been tried least there
 //	continue  plays the scenario of a feature, and draws further steps
-//	stages    plays the way to one of the furthest stages of a suspicion, mostly injects there, and draws further steps
+//	stages    plays the way to a stage of a suspicion, or starts a new cluster, and works towards the next stages
 //	episodes  repeats and varies the steps that lead to a goal, if there is one
 //
 // A mutator with little work, such as changes without an open case, leaves most of its share to the others. With
