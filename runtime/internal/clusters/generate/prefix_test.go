@@ -66,3 +66,15 @@ func TestAPrefixWhoseTriggerDoesNotCome(t *testing.T) {
 		}
 	}
 }
+
+// The last request has a rare name, for which no object is left. Compact names no object, and works on that one.
+func TestAPrefixThatHasUsedUpItsObjects(t *testing.T) {
+	prefix := "at 1s: wait\n"
+	for _, bucket := range []string{"red", "green", "blue", "$system"} {
+		prefix += "after 10ms: do Create bucket=" + bucket + " on a\n"
+	}
+	plan := &generate.Plan{Prefix: parse(t, prefix+"after 10ms: do Compact on a\nafter 10ms: wait"), Profile: manyRequests}
+	if o := newPlayer(t, testcluster.Store()).play(plan); len(o.Scenario.Steps) < 8 {
+		t.Errorf("no request follows in\n%s", o.Scenario.Format())
+	}
+}

@@ -19,8 +19,9 @@ import (
 
 // The checks state the limits a second time. They do not call scope.Spec.Permit, which is under test.
 
-// longestOrdinary is how long a fault may last unless it is an outage.
-const longestOrdinary = 4 * time.Second
+// longestOrdinary is how long a fault may last unless it is an outage. One that has to outlast some stages of a suspicion
+// may last longer, but not the ten seconds beyond which a harness need not tolerate it.
+const longestOrdinary, longestForStages = 4 * time.Second, 8 * time.Second
 
 // checkNames returns an error if a harness would refuse the names in an action.
 func checkNames(c *scope.Spec, a *scenario.Action) error {
@@ -65,7 +66,10 @@ func (w *world) checkStep(s *scenario.Step, it int) error {
 func (w *world) checkLimits(s *scenario.Step, it int) error {
 	c, m, now := w.spec, &fault.Actions[s.Verb], w.state()
 	near, far := c.Ends(&s.Action, it)
-	first := bits.TrailingZeros64(near)
+	first, longest := bits.TrailingZeros64(near), longestOrdinary
+	if w.cluster.Staged {
+		longest = longestForStages
+	}
 	if s.Verb == scenario.Delay {
 		return w.checkDelay(s, it)
 	}
@@ -78,7 +82,7 @@ func (w *world) checkLimits(s *scenario.Step, it int) error {
 		{m.Has(fault.Stops) && c.MostDown > 0 && bits.OnesCount64(now.Down|near) > c.MostDown, "too many machines are down"},
 		{s.Verb == scenario.Stop && s.By < c.Grace, "its deadline is within the grace period"},
 		{s.Verb == scenario.Join && near&^w.joiners != 0, "its machine has run since the start, and would not in a replay"},
-		{s.For > longestOrdinary && !s.Outage, "it is too long for a fault that is no outage"},
+		{s.For > longest && !s.Outage, "it is too long for a fault that is no outage"},
 		{m.Lasts != "" && s.For == scenario.Open && !s.Outage && !s.When.Window(), "it has no end"},
 		{s.Outage && (w.outage != nil || c.LongestOutage == 0 || s.For > c.OutageLimit()), "it is beyond the limit of outages"},
 		{s.For == scenario.Ever && (!c.WithoutOne || now.Lost), "the cluster cannot lose the machine"},

@@ -1,0 +1,99 @@
+//go:build go1.27
+
+package generate_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+var climbing = generate.Profile{Scenes: scenes(generate.Climb), Suspicion: "x", Length: 1, Requests: true, Faultless: true}
+
+// climber returns a player for a suspicion whose stages the model never passes.
+func climber(t *testing.T, model *testcluster.Cluster, stages ...feature.Topic) player {
+	model.Staged = true
+	p, features := newPlayer(t, model), model.Features()
+	for i, stage := range stages {
+		stage.Name, stage.Suspicion, stage.Passed, stage.Weight, stage.Written = "x/"+string(rune('1'+i)), "x", 1+i, 1, true
+		features.Topics = append(features.Topics, stage)
+	}
+	p.Table = feature.New(features)
+	return p
+}
+
+// equals returns the condition that the node or the first value of a passage is a text.
+func equals(operand ijon.TermOp, text string) []ijon.Part {
+	return []ijon.Part{{Op: ijon.TermEqual, Args: []ijon.Term{{Op: operand}, {Op: ijon.TermConst, N: ijon.TextValue(text)}}}}
+}
+
+// share returns which part of the steps that are of some kind have a property.
+func share(steps []scenario.Step, isOfKind, has func(scenario.Step) bool) float64 {
+	all := ordered.Filter(steps, isOfKind)
+	return float64(len(ordered.Filter(all, has))) / float64(max(1, len(all)))
+}
+
+func is(verbs ...scenario.Verb) func(scenario.Step) bool {
+	return func(s scenario.Step) bool { return slices.Contains(verbs, s.Verb) }
+}
+
+func TestAClimbMakesTheRequestOfItsStage(t *testing.T) {
+	stage := &ijon.Stage{Place: ijon.PlaceRequest, Parts: equals(ijon.TermValue, "Tag"), Where: equals(ijon.TermNode, "c")}
+	steps := stepsOf(climber(t, testcluster.Store(), feature.Topic{Stage: stage}).draw(20, climbing))
+	isNamed := func(s scenario.Step) bool { return s.Name == "Tag" && s.Target.Names[0] == "c" }
+	if got := share(steps, is(scenario.Do), isNamed); got < 0.15 { // it is one of 36 pairs of an operation and a server
+		t.Errorf("%.2f of the requests are Tag on c", got)
+	}
+}
+
+func TestAClimbPrefersTheArgumentsThatItsStageMentions(t *testing.T) {
+	words := map[string]bool{"mode": true, "safe": true, "note": false}
+	steps := stepsOf(climber(t, testcluster.Store(), feature.Topic{Stage: new(ijon.Stage), Words: words}).draw(40, climbing))
+	isMentioned := func(s scenario.Step) bool {
+		mode, _ := s.Args.Lookup("mode")
+		_, hasNote := s.Args.Lookup("note")
+		return mode == "safe" && !hasNote
+	}
+	if got := share(steps, func(s scenario.Step) bool { return s.Name == "Tune" }, isMentioned); got < 0.5 {
+		t.Errorf("%.2f of the requests of Tune have mode=safe and no note", got)
+	}
+}
+
+func TestACrashLastsForTheStagesAfterIt(t *testing.T) {
+	crash, start := ijon.Stage{Place: ijon.PlaceCrash}, ijon.Stage{Place: ijon.PlaceStart}
+	whileDown := feature.Topic{Stage: &ijon.Stage{Unless: []ijon.Stage{start}}}
+	lengths := func(stages ...feature.Topic) (long, final float64) {
+		model := testcluster.Servers(3, fault.Kill)
+		model.Spec.WithoutOne = true
+		steps := stepsOf(climber(t, model, stages...).draw(40, climbing))
+		return share(steps, is(scenario.Kill), func(s scenario.Step) bool { return s.For >= time.Second }),
+			share(steps, is(scenario.Kill), func(s scenario.Step) bool { return s.For == scenario.Ever })
+	}
+	if long, final := lengths(feature.Topic{Stage: &crash}, whileDown, feature.Topic{Stage: &start}); long < 0.5 || final > 0 {
+		t.Errorf("before a start, %.2f of the crashes last a second, and %.2f for ever", long, final)
+	}
+	if _, final := lengths(feature.Topic{Stage: &crash}, whileDown); final == 0 {
+		t.Error("no machine is lost, although no stage awaits its start")
+	}
+}
+
+func TestAClimbHoldsTheGoroutineOnlyIfItMayPause(t *testing.T) {
+	for faults, want := range map[fault.Class]bool{fault.Kill: false, fault.Kill | fault.Pause: true} {
+		p, held := climber(t, testcluster.Servers(3, faults), feature.Topic{Stage: new(ijon.Stage)}), false
+		for range 10 {
+			o := p.play(&generate.Plan{Prefix: parse(t, "when often: wait"), Profile: climbing})
+			held = held || o.Scenario.Steps[0].Verb == scenario.Delay
+		}
+		if held != want {
+			t.Errorf("with the faults %v, a goroutine is held: %v", faults, held)
+		}
+	}
+}
