@@ -14,7 +14,7 @@ func Of[N int | int64 | uint64](n N, one string) string {
 	if stem, ok := strings.CutSuffix(one, "ry"); ok {
 		return fmt.Sprintf("%d %sries", n, stem)
 	}
-	if strings.HasSuffix(one, "ch") {
+	if strings.HasSuffix(one, "ch") || strings.HasSuffix(one, "sh") {
 		return fmt.Sprintf("%d %ses", n, one)
 	}
 	return fmt.Sprintf("%d %ss", n, one)

@@ -203,7 +203,10 @@ func (s *Search) explainEvent(place ijon.ID, index int) (cause, remedy string) {
 	}
 	switch {
 	case injected > 0:
-		return fmt.Sprintf("%s, although the search has injected %s", never, plural.Of(injected, source.fault)), "search longer, or " + reorder
+		if remedy = "search longer, or " + reorder; kind.Servers {
+			remedy = "check c.MostDown and c.FaultsOn, " + remedy
+		}
+		return fmt.Sprintf("%s, although the search has injected %s", never, plural.Of(injected, source.fault)), remedy
 	case isAllowed:
 		return never + ", because the search has injected no " + source.fault, "search longer, and see the row faults of the account"
 	case kind.Servers:

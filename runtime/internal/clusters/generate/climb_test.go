@@ -3,6 +3,7 @@
 package generate_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 	"time"
@@ -74,11 +75,11 @@ func TestACrashLastsForTheStagesAfterIt(t *testing.T) {
 		model := testcluster.Servers(3, fault.Kill)
 		model.Spec.WithoutOne = true
 		steps := stepsOf(climber(t, model, stages...).draw(40, climbing))
-		return share(steps, is(scenario.Kill), func(s scenario.Step) bool { return s.For >= time.Second }),
+		return share(steps, is(scenario.Kill), func(s scenario.Step) bool { return s.For > 4*time.Second }),
 			share(steps, is(scenario.Kill), func(s scenario.Step) bool { return s.For == scenario.Ever })
 	}
-	if long, final := lengths(feature.Topic{Stage: &crash}, whileDown, feature.Topic{Stage: &start}); long < 0.5 || final > 0 {
-		t.Errorf("before a start, %.2f of the crashes last a second, and %.2f for ever", long, final)
+	if long, final := lengths(feature.Topic{Stage: &crash}, whileDown, feature.Topic{Stage: &start}); long == 0 || final > 0 {
+		t.Errorf("before a start, %.2f of the crashes outlast an ordinary fault, and %.2f for ever", long, final)
 	}
 	if _, final := lengths(feature.Topic{Stage: &crash}, whileDown); final == 0 {
 		t.Error("no machine is lost, although no stage awaits its start")
@@ -95,5 +96,17 @@ func TestAClimbHoldsTheGoroutineOnlyIfItMayPause(t *testing.T) {
 		if held != want {
 			t.Errorf("with the faults %v, a goroutine is held: %v", faults, held)
 		}
+	}
+}
+
+func TestNoFaultOutlastsTheLongestOutage(t *testing.T) {
+	const limit = 200 * time.Millisecond
+	model := testcluster.Servers(3, fault.Kill|fault.Pause|fault.Partition)
+	model.Spec.LongestOutage = limit
+	p := climber(t, model, feature.Topic{Stage: &ijon.Stage{Place: ijon.PlaceCrash}})
+	steps := stepsOf(append(p.draw(10, climbing), p.draw(10, randomFaults)...))
+	away := ordered.Filter(steps, is(scenario.Kill, scenario.Pause, scenario.Partition))
+	if longest := slices.MaxFunc(away, func(a, b scenario.Step) int { return cmp.Compare(a.For, b.For) }); longest.For != limit {
+		t.Errorf("the longest fault is %v, want one of %v", longest.Action, limit)
 	}
 }

@@ -326,6 +326,9 @@ func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *fea
 		return nil
 	}
 	step := r.last()
+	if r.LongestOutage > 0 && awayVerbs[a.Verb] > 0 && a.For != scenario.Ever && !step.Outage {
+		a.For = min(a.For, r.LongestOutage)
+	}
 	step.Action, step.Seed = a, r.stepSeed()
 	r.disturbed = r.disturbed || a.Verb != scenario.Wait && a.Verb != scenario.Do
 	r.caller.noteRequest(len(r.s.Steps) - 1)

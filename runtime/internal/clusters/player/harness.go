@@ -3,6 +3,7 @@
 package player
 
 import (
+	"cmp"
 	"math/rand"
 	"os"
 	"strings"
@@ -35,9 +36,11 @@ type Harness struct {
 	shared   *abi.Plan
 	reporter *reporter
 	auditor  *auditor // nil until an obligation is reported
-	lives    [1 + spec.MaxMachines]life
-	changed  chan struct{} // closed when what a goroutine may wait for has changed
-	end      time.Duration // of the faults
+
+	checkedAt time.Duration // when the last check of the servers' data has passed, or 0; waits for hangs and obligations follow
+	lives     [1 + spec.MaxMachines]life
+	changed   chan struct{} // closed when what a goroutine may wait for has changed
+	end       time.Duration // of the faults
 
 	overslept time.Duration // what the back-off of attempts has added to the time to recover
 	watchdog  *time.Timer   // calls stuck; set when the last step has acted
@@ -156,11 +159,15 @@ func (h *Harness) recover() {
 	}
 	h.awaitRewrites()
 	h.check(h.Always)
+	if len(h.Views) == 0 {
+		h.checkedAt = Now()
+	}
 	if h.withholds() {
 		h.endWithheld()
 	}
 	h.checkHangs()
 	h.compareViews()
+	h.checkedAt = cmp.Or(h.checkedAt, Now())
 }
 
 // bringBack starts the machines that were down for ever, and begins the recovery again.

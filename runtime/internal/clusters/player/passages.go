@@ -101,15 +101,19 @@ type Request struct {
 	on     spec.Set
 }
 
-// BeginRequest reports that an operation begins at a machine. If no server has that name, it begins at the clients.
+// BeginRequest reports that an operation begins at a machine, unless that is down. If no server has that name, it begins
+// at the clients.
 func BeginRequest(operation, machine string) Request {
 	h := passages.harness
 	if h == nil || !(ijon.Run{}).Awaits(ijon.PlaceRequest) && !(ijon.Run{}).Awaits(ijon.PlaceAnswer) {
 		return Request{}
 	}
 	passages.requests++
-	r := Request{[ijon.MaxValues]uint64{ijon.TextValue(operation), passages.requests}, spec.Only(max(0, h.names.Number(machine)))}
-	reportEvent(ijon.Passage{Place: ijon.PlaceRequest, Values: r.values}, r.on)
+	m := max(0, h.names.Number(machine))
+	r := Request{[ijon.MaxValues]uint64{ijon.TextValue(operation), passages.requests}, spec.Only(m)}
+	if m == 0 || h.lives[m].up {
+		reportEvent(ijon.Passage{Place: ijon.PlaceRequest, Values: r.values}, r.on)
+	}
 	return r
 }
 

@@ -108,6 +108,7 @@ func (h *Harness) match(m int, at time.Duration, p ijon.Passage) (violation *ijo
 	defer ijon.Hide()()
 	j := passages.ownJudge()
 	p.Node, p.Moment = ijon.TextValue(h.names[m]), j.moment
+	p.Late = h.checkedAt != 0 && at > h.checkedAt
 	j.stages, j.records = nil, nil
 	aside(func() {
 		j.matching = true
