@@ -20,7 +20,16 @@
 // The figure recent seeks recently fixed bugs of nats-server and etcd. A model wrote the harnesses FuzzEverything
 // from the documentation, and they were frozen before the fixes were read, except for the removal of false alarms.
 // Each bug has a scenario that fails on the affected release and passes on the fixed one. Several bugs fail the same
-// check, so replay each find on the fixed release.
+// check, so a find has to pass the last of its bug's frozen stages, which only observe.
+//
+// The arm suspicion seeks one bug at a time, with a blind suspicion as in the figure suspicions of package deep. The
+// wordings are in ../deep/suspicions. A model wrote each report from the bug's scenario, without its cause. The search
+// before a refinement had 20 CPU seconds. The author of two suspicions saw three names of frozen stages in an error,
+// after it had written both stories.
+//
+// The figure closure has two goals on which the search was tuned, and in the set untuned two others. The search for a
+// goal plays episodes in new clusters. Beginning half of its runs with the way to a bin next to a hole, as the search for
+// a suspicion does, gave a fifth fewer bins of both untuned goals, with one seed.
 //
 // # Figures of etcd/raft
 //
