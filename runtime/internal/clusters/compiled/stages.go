@@ -20,7 +20,9 @@ func GroupOf(place ijon.ID) uint64 { return 1<<63 | uint64(uint32(place)) }
 // stagesOf returns the states of a suspicion.
 func stagesOf(s *ijon.Suspicion, annotations []ijon.Annotation) (all []declaredState) {
 	for i, stage := range s.Stages {
-		all = append(all, declaredState{Name: StageName(s, i), Group: GroupOf(stage.Place), Suspicion: s, Passed: 1 + i, Stage: &s.Stages[i], Clauses: s.Clauses})
+		all = append(all, declaredState{
+			Name: StageName(s, i), Group: GroupOf(stage.Place), Suspicion: s, Passed: 1 + i, Stage: &s.Stages[i], Clauses: s.Clauses,
+		})
 		hasGuard := stage.Place >= 0 && len(annotations[stage.Place].Guard) > 0
 		if hasGuard || len(stage.Where)+len(stage.Parts) > 0 {
 			all = append(all, declaredState{

@@ -20,7 +20,7 @@
 // reached, or a new edge. A new result is the first success of an operation, or a new error from it.
 //
 // Each stage of a suspicion is a written state, such as votesTwice/2, and its near misses are records. A stage keeps a
-// scenario for each of a few seeds. [Table.PickStage] prefers the furthest stages (stages.go).
+// scenario for each of a few seeds. [Table.PickStage] prefers the furthest stages (ways.go).
 //
 // # Priority
 //

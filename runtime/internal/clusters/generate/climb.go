@@ -37,7 +37,8 @@ func Climb(r *run) {
 		c.caller.focusOnNewObject()
 		c.awaitService()
 	}
-	c.next, c.resets = c.Table.NextStage(c.plan.Suspicion), true
+	c.resets = true // otherwise TCP delivers what was sent during a partition, and no server falls behind
+	c.next = c.Table.NextStage(c.plan.Suspicion)
 	c.holdGoroutine()
 	for c.next != nil && c.passNext() {
 		c.next = c.Table.NextStage(c.plan.Suspicion)
@@ -122,8 +123,8 @@ func (r *runState) storyServer() int {
 	return drawn
 }
 
-// settingsToClimb chooses the settings of a new cluster for a suspicion. They are mostly those with which
-// some run has reached one of its places, since a way to the first stages may have settings that rule out a later one.
+// settingsToClimb chooses the settings of a new cluster for a suspicion. They are mostly those with which some run has
+// reached one of its places, since a way to the first stages may have settings that rule out a later one.
 func (g *Generator) settingsToClimb(suspicion string) func(scope.Setting) string {
 	const redrawOneIn = 5
 	place := g.Table.PickPlace(g.RNG, suspicion)
