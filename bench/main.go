@@ -26,7 +26,10 @@
 // # Long tests
 //
 // The tests in the files with the build tag long check properties of ijongo on many runs. They take from minutes to
-// hours, so they run only on request. README.md has the commands.
+// hours, so they run only on request. The flag -runs changes the number of runs, and -from the first seed:
+//
+//	go test -tags long -list TestLong ./bench
+//	go test -tags long -timeout 0 -v ./bench -run TestLongBranches/register -runs 50
 package main
 
 import (

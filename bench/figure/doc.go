@@ -35,7 +35,8 @@
 //
 // The figures raft-harnesses and raft-crosses give examples/etcd-raft and the specialized simulator the same CPU
 // time. The latter figure compares each -goal of the example with random searches of both, on the example's crosses.
-// The arm random decides which bins are rare. The two harnesses differ, so a bin may be impossible in one of them.
+// The two harnesses differ, so a bin may be impossible in one of them. Half of the seeds of the arm random decide
+// which bins are rare, and the other half is compared. Otherwise its bad luck would count as another arm's merit.
 //
 // The planted bugs are in ../mutants.rules. A failure is no find if unmodified raft fails the same check with the
 // same input. This command checks that the simulator can detect each bug:

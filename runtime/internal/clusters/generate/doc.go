@@ -62,5 +62,10 @@
 // Four more crosses have no end (crosses.go). The cross of states guides the choice of injections. The crosses
 // of arguments, situations and pairs are only reported.
 //
+// The sweep gives up a case after three failed attempts, and one of those crosses gives up a hole after 16.
+//
+// Up to half of the runs keep several links faulty (network.go), and take the scale of their jitter from a timer that a
+// server has set. Long outages are rare if the servers are busy, because they cost much CPU time.
+//
 // Cost is counted in scheduling steps and never in time, so the same seed draws the same runs.
 package generate
