@@ -55,7 +55,7 @@ func TestWrongArguments(t *testing.T) {
 		"search closure -arms mine":                    `-arms: no arm "mine" (there are default, random, `,
 		"search closure -arms default@x":               "no seed after the @",
 		"search closure -arms simulator":               "no arm can search these subjects",
-		"search closure -sets field":                   `-sets: no set "field" (there are closure)`,
+		"search closure -sets field":                   `-sets: no set "field" (there are closure, untuned)`,
 		"search closure -only key":                     "select no subject (the sets have: hashicorp-goals)",
 		"search closure -base swarm -dir none":         "none/results.jsonl: no such file",
 		"search closure -from LICENSE -save ./LICENSE": "would replace the base",
