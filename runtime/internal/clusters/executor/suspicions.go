@@ -17,9 +17,12 @@ import (
 func placesOf(goal string) map[string]bool {
 	names := map[string]bool{}
 	for _, s := range (ijon.Run{}).Suspicions() {
+		if s.Goal != goal {
+			continue
+		}
 		for _, stage := range s.Stages {
 			for _, name := range statesAt(&stage) {
-				names[name] = names[name] || s.Goal == goal
+				names[name] = true
 			}
 		}
 	}

@@ -166,8 +166,8 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 		f.sampled, t.sampled = true, append(t.sampled, f)
 	}
 	at.Cost += stepCost * float64(at.Step)
-	isWanted := f.Entry.yieldsTo(at, waits) || f.keepsWays() && !at.Prefix
-	if isWanted && f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind {
+	mayOffer := f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind
+	if mayOffer && (f.Entry.yieldsTo(at, waits) || f.keepsWays() && !at.Prefix) {
 		f.offer, t.offers = t.runs, append(t.offers, offer{f, at, waits})
 	}
 }

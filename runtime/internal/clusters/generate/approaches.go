@@ -41,7 +41,7 @@ func endsFault(s ijon.Stage) bool { return s.Place == ijon.PlaceStart || s.Place
 
 // causeEvent makes the request or the fault that the next stage names.
 func (c *climber) causeEvent() {
-	stage, server := c.next.Stage, c.storyServer()
+	stage, server := c.next.Stage, c.stageServer()
 	if !stage.MayBeOn(c.Machines[server]) {
 		server = max(0, slices.IndexFunc(c.Machines, stage.MayBeOn))
 	}
@@ -85,7 +85,7 @@ func (c *climber) eventLength() time.Duration {
 }
 
 // repeatWay takes the last steps before the next stage or its place in another run, sometimes with an edit. It moves them
-// from the server of that run to one of this run's story.
+// from the server of that run to the server of the stage in this run.
 func (c *climber) repeatWay() {
 	f := c.Table.PickNear(c.RNG, c.next)
 	if f == nil || f.Entry.Length == 0 {
@@ -98,7 +98,7 @@ func (c *climber) repeatWay() {
 	if c.oneIn(3) {
 		e, _ = c.composer.edited(e)
 	}
-	e.shift, e.rest = c.storyServer()+len(c.Machines)-max(0, f.Entry.Server)%len(c.Machines), harnessActs
+	e.shift, e.rest = c.stageServer()+len(c.Machines)-max(0, f.Entry.Server)%len(c.Machines), harnessActs
 	c.playEpisode(e)
 }
 
@@ -107,7 +107,7 @@ func (c *climber) repeatWay() {
 func (c *climber) wait() {
 	const slice = longestFault
 	until := c.at.Now + c.between(20*time.Millisecond, longestOrdinary/2)
-	if timer := c.caller.untilTimer(c.storyServer()); timer > 0 && c.oneIn(2) {
+	if timer := c.caller.untilTimer(c.stageServer()); timer > 0 && c.oneIn(2) {
 		until = c.at.Now + timer - c.between(timer/256, timer/2)*time.Duration(c.oneOf(0, 1))
 	}
 	if end := c.run.faults.disturbed; end > c.at.Now && !slices.ContainsFunc(c.next.Stage.Unless, endsFault) && !c.oneIn(4) {
@@ -119,5 +119,5 @@ func (c *climber) wait() {
 }
 
 func (c *climber) injectAnyFault() {
-	c.run.injectFault(c.run.faults.timedFault(c.storyServer(), func(*way) float64 { return 1 }), c.composer.drawPause())
+	c.run.injectFault(c.run.faults.timedFault(c.stageServer(), func(*way) float64 { return 1 }), c.composer.drawPause())
 }

@@ -105,9 +105,9 @@ func (c *climber) passNext() bool {
 // hasPassed reports whether the next stage has come.
 func (c *climber) hasPassed() bool { return c.Table.NextStage(c.plan.Suspicion) != c.next }
 
-// storyServer draws a server. In a run for a suspicion that is mostly the one that the next stage names, or else often that
+// stageServer draws a server. In a run for a suspicion that is mostly the one that the next stage names, or else often that
 // of the latest stage. The run knows only the first passage of each stage, and another attempt may be the one that counts.
-func (r *runState) storyServer() int {
+func (r *runState) stageServer() int {
 	drawn, suspicion := r.RNG.Intn(len(r.Machines)), r.plan.Suspicion
 	if suspicion == "" {
 		return drawn

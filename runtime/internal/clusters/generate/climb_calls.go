@@ -57,7 +57,7 @@ func (c *climber) writeMany() {
 // callSome draws an operation by weight, and calls it n times or until the next stage has come.
 func (c *climber) callSome(n int, weight func(*op) float64) {
 	for o := c.pickOp(c.ops, weight); n > 0 && !c.hasPassed(); n-- {
-		c.callOn(c.oneOf(c.storyServer(), c.caller.callee()), o)
+		c.callOn(c.oneOf(c.stageServer(), c.caller.callee()), o)
 	}
 }
 
@@ -78,7 +78,7 @@ func (c *climber) callOn(server int, o *op) {
 	}
 	c.run.act(c.caller.requestOf(o, c.argumentsFor(o, object), server), harnessActs+wait)
 	if c.hasPassed() {
-		c.run.requests.focus = object // the story is about that
+		c.run.requests.focus = object // later stages are probably about the same object
 	}
 }
 

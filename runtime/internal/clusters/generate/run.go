@@ -185,7 +185,7 @@ func (r *run) play() {
 // does not if those would be the greater part of its cost.
 func (r *run) affordsRecovery() bool {
 	const anywayOneIn = 8
-	answers := r.plan.Suspicion != "" && r.Table.NextStage(r.plan.Suspicion) == nil // only the checks tell whether it holds
+	answers := r.plan.Suspicion != "" && r.Table.NextStage(r.plan.Suspicion) == nil // it holds only if the run passes its checks
 	if !r.plan.Thrifty || r.faults.outage || answers || r.oneIn(anywayOneIn) {
 		return true
 	}

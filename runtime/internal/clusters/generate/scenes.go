@@ -135,7 +135,7 @@ func Away(r *run) {
 		}
 	}
 	r.caller.callMany(r.oneOf(2, 4, 8), 0)
-	victim := r.storyServer()
+	victim := r.stageServer()
 	n := r.oneOf(6, 12, 24, 48)
 	globals := r.oneOf(0, 1, 2, 3)
 	lasts := time.Duration(n+2*globals)*(r.caller.swarm.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
@@ -171,7 +171,7 @@ func (r *run) takeAway(victim int, lasts time.Duration) (back time.Duration) {
 
 // restart crashes or stops a server for a moment, or all of them, and waits until they work again.
 func (r *run) restart() {
-	victim := r.storyServer()
+	victim := r.stageServer()
 	if r.at.It >= 0 && r.oneIn(2) {
 		victim = r.at.It
 	}
