@@ -146,7 +146,7 @@ func (Run) Match(p *Passage, advanced func(Advance)) (violation *Violation) {
 	for _, u := range matcher.uses[worldPlaces+int(p.Place)] {
 		s := &u.steps[u.stage]
 		switch {
-		case len(s.waiting) == 0, p.Late && !u.Never:
+		case len(s.waiting) == 0:
 		case u.Never && !on && u.stage == len(u.steps)-1: // as for Agree, ordinary tests may have several clusters
 		case u.unless != isStage:
 			u.end(p)

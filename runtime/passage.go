@@ -11,7 +11,6 @@ type Passage struct {
 	Place  ID
 	Missed uint8 // 0, or 1 + the index of the first part of the annotation's clause if that is false
 	Margin uint8 // of that part; see [Conjunct]
-	Late   bool  // the run has had its final checks, so only a suspicion that is a check itself takes it
 
 	Repeats uint32 // a miss stands for so many further ones
 

@@ -119,6 +119,7 @@ type Ending struct {
 	Key    string        // of its failure
 	Traits []wire.Trait
 	Faults *ijon.Faults         // or nil
+	Late   []string             // the keys of the suspicions that it has completed only after a final check had passed
 	Origin uint64               // the same for runs that vary one another
 	Size   int                  // in any unit, to prefer short runs
 	Keep   func() *wire.Outcome // returns the run with its input; nil if it is no example
@@ -179,6 +180,8 @@ func (t *tally) countEnding(e *Ending) (passes bool) {
 		ends.Excused++
 	case t.hasDropped && t.IsCheck(): // the attempt that it has dropped might have been complete
 		ends.Dropped++
+	case t.Suspicion != nil && slices.Contains(e.Late, t.Suspicion.Key):
+		ends.Late++
 	default:
 		ends.Passed++
 		return true

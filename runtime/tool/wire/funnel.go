@@ -35,6 +35,7 @@ type Ends struct {
 	Excused uint64 `json:",omitempty"` // from some checks, or those could not decide
 	Known   uint64 `json:",omitempty"` // they have met a failure that is known or set aside, and may have gone past it
 	Dropped uint64 `json:",omitempty"` // they had no room for all attempts at a suspicion that must never be complete
+	Late    uint64 `json:",omitempty"` // they have completed a suspicion only after a final check had passed
 	Failed  uint64 `json:",omitempty"`
 }
 

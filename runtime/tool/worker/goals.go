@@ -44,7 +44,7 @@ func (w *Worker) countGoals(o *wire.Outcome) {
 		}
 	}
 	ran := &w.run.outcome
-	end := funnel.Ending{Class: classForGoals(o, ran), Key: o.Key, Traits: ran.Traits, Faults: ran.Faults, Origin: ran.Origin, Size: len(w.attempt.Input)}
+	end := funnel.Ending{Class: classForGoals(o, ran), Key: o.Key, Traits: ran.Traits, Faults: ran.Faults, Late: ran.Late, Origin: ran.Origin, Size: len(w.attempt.Input)}
 	if o.Ending != wire.OK && (w.class(o) != "" || w.tooFine(o)) {
 		end.Class = verdict.Known
 	}

@@ -110,6 +110,7 @@ func (a *Answer) otherEnds(word string) (parts []string) {
 	add(a.Ends.Known, "met a known failure")
 	add(a.Ends.Excused, "were excused or abandoned before their last checks")
 	add(a.Ends.Dropped, "had too many attempts to follow all")
+	add(a.Ends.Late, "reached it only after a final check had passed")
 	add(a.Ends.Failed, "failed")
 	return parts
 }
@@ -187,13 +188,15 @@ func (a *Answer) Advice() (remedy, reason string) {
 
 // decide returns the remedy for the commonest reason why the runs that reach a goal do not count.
 func (a *Answer) decide() string {
-	switch e := a.Ends; max(e.Known, e.Excused, e.Dropped, e.Passed) {
+	switch e := a.Ends; max(e.Known, e.Excused, e.Dropped, e.Late, e.Passed) {
 	case e.Passed:
 		return "search longer"
 	case e.Known:
 		return "fix the known failure, or word the goal so that a run can reach it without that"
 	case e.Excused:
 		return "search longer with -goal, and see what the account lists as excused, tolerated or not decided"
+	case e.Late:
+		return "let a client or an operation cause its last stage, or let the first c.Finally wait for that"
 	}
 	return "let its stages keep fewer values, or forbid a place that ends old attempts"
 }

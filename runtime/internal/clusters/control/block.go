@@ -80,11 +80,31 @@ type status struct {
 
 	Readings Readings
 	Misses   Misses
+	Late     Suspicions // that were first complete after a final check had passed
 
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time
 	FaultsEnd time.Duration // or 0, until the last step has acted
 	Accused   uint64        // the monitor.Key of the check that a client has reported as violated
+}
+
+// Suspicions is a set of indexes of [ijon.Run.Suspicions]. Beyond 64 of them, a bit stands for several.
+type Suspicions uint64
+
+// Add adds an index to the set.
+func (s *Suspicions) Add(index int) { *s |= 1 << (index % 64) }
+
+// Keys returns those of the suspicions in the set.
+func (s Suspicions) Keys() (keys []string) {
+	if s == 0 {
+		return nil
+	}
+	for i, suspicion := range (ijon.Run{}).Suspicions() {
+		if s>>(i%64)&1 != 0 {
+			keys = append(keys, suspicion.Key)
+		}
+	}
+	return keys
 }
 
 // Times returns when the steps have acted, as far as the run has got.

@@ -240,6 +240,7 @@ func (e *Executor) serve(request *run.Request, withheld *suspectCrash) (o run.Ou
 	if o.Account != nil {
 		o.Mutants = append(o.Mutants, e.sharedBlock().Mutants.Uses()...)
 		o.Traits, o.Faults = e.traits(), new(e.sharedBlock().Faults)
+		o.Late = e.sharedBlock().Status.Late.Keys()
 	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	if err == nil && o.Unsimulated == "" {

@@ -37,7 +37,7 @@ type Harness struct {
 	reporter *reporter
 	auditor  *auditor // nil until an obligation is reported
 
-	checkedAt time.Duration // when the last check of the servers' data has passed, or 0; waits for hangs and obligations follow
+	checkedAt time.Duration // when the first final check has passed, or 0; it cannot have seen the harm of a later stage
 	lives     [1 + spec.MaxMachines]life
 	changed   chan struct{} // closed when what a goroutine may wait for has changed
 	end       time.Duration // of the faults
@@ -156,11 +156,12 @@ func (h *Harness) recover() {
 	h.compareWithStep()
 	for _, check := range h.Finally {
 		h.await(check)
+		h.checkedAt = cmp.Or(h.checkedAt, Now())
 	}
 	h.awaitRewrites()
 	h.check(h.Always)
 	if len(h.Views) == 0 {
-		h.checkedAt = Now()
+		h.checkedAt = cmp.Or(h.checkedAt, Now())
 	}
 	if h.withholds() {
 		h.endWithheld()

@@ -108,7 +108,6 @@ func (h *Harness) match(m int, at time.Duration, p ijon.Passage) (violation *ijo
 	defer ijon.Hide()()
 	j := passages.ownJudge()
 	p.Node, p.Moment = ijon.TextValue(h.names[m]), j.moment
-	p.Late = h.checkedAt != 0 && at > h.checkedAt
 	j.stages, j.records = nil, nil
 	aside(func() {
 		j.matching = true
@@ -130,6 +129,10 @@ func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Adva
 	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
 	j.stages = append(j.stages, name)
 	*passes++
+	completesFirst := *passes == 1 && a.Stage == len(s.Stages)-1
+	if completesFirst && !s.Never && h.checkedAt != 0 && at > h.checkedAt {
+		h.block.Status.Late.Add(a.Suspicion)
+	}
 	j.metRelease = j.metRelease || h.runsRelease()
 	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end ijon.Stage) bool { return end.Place >= 0 }) {
 		cannotDecide("seq " + s.Name + ": a machine has run a release, which does not report the annotation after ! (leave out the versions with @)")

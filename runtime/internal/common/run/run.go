@@ -90,6 +90,7 @@ type Outcome struct {
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
 	Traits  []wire.Trait  // each once; the next run may reuse the list
 	Faults  *ijon.Faults  // likewise; nil for bytes
+	Late    []string      // the keys of the suspicions that it has completed only after a final check had passed
 	Origin  uint64        // the seed of its scenario, which it shares with the runs that it varies
 
 	Mutants []ijon.MutantUse // by number
