@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Checks the format of all code, vets it, and tests every package and command. It prints what each stage costs.
 # With arguments it runs other stages: ./test.sh lint slow
-# CI adds ./test.sh rest and ./test.sh docker. The stages extra, found and releases build real servers.
+# CI adds ./test.sh rest, docker and costly. The stages extra, found and releases build real servers.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format vet simulator tests)
 rest=(pin lint platforms examples std race browser slow)
-named=(times extra found releases long cross docker)
+named=(costly times extra found releases long cross docker)
 # By default the other examples are only formatted.
 small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./bench/...)
@@ -139,7 +139,7 @@ declaring() {
 busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 
 # run_tests runs go test with some flags on the directories that are the lines of its first argument.
-# The slow scripts alone take over an hour on a busy machine with two cores.
+# The costly tests take over an hour on a busy machine with two cores.
 run_tests() {
 	local dirs
 	mapfile -t dirs <<<"$1"
@@ -180,16 +180,28 @@ remove_docker() {
 	[ -z "$(docker images -q "$own")" ] || docker rmi "$own" >/dev/null
 }
 
-stage_slow() {
+# run_slow runs go test with some flags on the packages that declare a slow test. Its first argument is a regular
+# expression for the names of those tests.
+run_slow() {
 	export IJONGO_SLOW=1
 	simulated 0 net/http # as ijongo fuzz builds it
 	simulated "$(go env CGO_ENABLED)" -trimpath=false net/http # as ijongo test builds it
-	dirs=$(declaring '\w+_Slow\(')
+	dirs=$(declaring "($1)\(")
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
-	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race -run '_Slow$' >&2 |
-		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" -run '_Slow$'
+	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race "${@:2}" >&2 |
+		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" "${@:2}"
 }
+
+# costly lists the slow tests that the stage slow leaves to the stage costly.
+costly() { grep '^Test' testdata/costly.txt; }
+
+# costly_pattern prints that list as a value of -run or -skip.
+costly_pattern() { costly | sed 's,[^/]\+,^&$,g' | paste -sd '|'; }
+
+stage_slow() { run_slow '\w+_Slow' -run '_Slow$' -skip "$(costly_pattern)"; }
+
+stage_costly() { run_slow "$(costly | cut -d/ -f1 | uniq | paste -sd '|')" -run "$(costly_pattern)"; }
 
 # This runs the stage tests again, and prints its slowest tests and scripts.
 stage_times() {
