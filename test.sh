@@ -139,7 +139,7 @@ declaring() {
 busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 
 # run_tests runs go test with some flags on the directories that are the lines of its first argument.
-# The costly tests take over an hour on a busy machine with two cores.
+# The costly tests take most of an hour on a machine with two cores.
 run_tests() {
 	local dirs
 	mapfile -t dirs <<<"$1"
