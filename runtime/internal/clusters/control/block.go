@@ -88,25 +88,6 @@ type status struct {
 	Accused   uint64        // the monitor.Key of the check that a client has reported as violated
 }
 
-// Suspicions is a set of indexes of [ijon.Run.Suspicions]. Beyond 64 of them, a bit stands for several.
-type Suspicions uint64
-
-// Add adds an index to the set.
-func (s *Suspicions) Add(index int) { *s |= 1 << (index % 64) }
-
-// Keys returns those of the suspicions in the set.
-func (s Suspicions) Keys() (keys []string) {
-	if s == 0 {
-		return nil
-	}
-	for i, suspicion := range (ijon.Run{}).Suspicions() {
-		if s>>(i%64)&1 != 0 {
-			keys = append(keys, suspicion.Key)
-		}
-	}
-	return keys
-}
-
 // Times returns when the steps have acted, as far as the run has got.
 func (s *status) Times() (all []time.Duration) {
 	for i := 0; i < len(s.Acted) && s.Acted[i] != 0; i++ {
