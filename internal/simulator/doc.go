@@ -140,7 +140,8 @@
 // The simulator keeps three more notes for such reports:
 //
 //   - A channel or a WaitGroup has no holder, so it notes a partner: the goroutine that last used the other end, or
-//     that was started after a call of Add (sim_partner.go).
+//     that was started after a call of Add (sim_partner.go). A deadlock through a channel is found by that note, so no
+//     address decides which notes are kept (sim_chanusers.go).
 //   - It notes the connection that each goroutine last used, for waits that cross machines (sim_errand.go).
 //   - It keeps the stack of the latest panic, for a server that recovers and logs only the value (sim_recover.go).
 //

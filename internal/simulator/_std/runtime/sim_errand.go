@@ -14,7 +14,7 @@ type simErrand struct {
 	gp         guintptr
 	number     uint32 // the number of gp
 	waits      uint32 // the waits that it has begun since its write
-	receivedOn uintptr
+	receivedOn simChanRef
 	added      simTicket // its latest Add, unless it has called Done since
 
 	reads, wrote simConnection
@@ -58,8 +58,8 @@ func simUsesSocket(reads, wrote simConnection, accepts uint16) {
 	if accepts != 0 {
 		e.accepts = accepts
 	}
-	u := simUsersOf(e.receivedOn)
-	if wrote.id != 0 && u.address == e.receivedOn && u.sender.goid() != 0 && simIsIn(gp.gopc, simWriterStarters[:]...) {
+	u := e.receivedOn.users()
+	if wrote.id != 0 && u != nil && u.sender.goid() != 0 && simIsIn(gp.gopc, simWriterStarters[:]...) {
 		caller := simErrandOf(u.sender.gp.ptr())
 		caller.wrote, caller.waits = wrote, 1 // it may be in its wait already
 	}

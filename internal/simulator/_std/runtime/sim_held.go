@@ -11,9 +11,12 @@ import "unsafe"
 var simLockTable struct {
 	onCycle func() // tells the kernel, or the host of nodes; nil without either
 
-	n      int              // how many of locks are in use
-	locks  [256]simHeldLock // the oldest first; few are held at a time, as a goroutine that waits seldom has one
-	places [256]simLockPlace
+	n     int              // how many of locks are in use
+	locks [256]simHeldLock // the oldest first; few are held at a time, as a goroutine that waits seldom has one
+
+	known  int                   // how many of places are in use
+	places [1 << 11]simLockPlace // by a hash of the place, or in the next free entry
+	unkept simLockPlace          // stands for a place for which there is no room
 }
 
 // A simHeldLock is a Mutex, or an RWMutex that a reader holds. The writer of an RWMutex holds the Mutex
@@ -32,7 +35,7 @@ type simHeldLock struct {
 	visited bool // by the search for a cycle that is in progress
 }
 
-// A simLockPlace says who has released the locks that were taken at some place. Places share entries.
+// A simLockPlace says who has released the locks that were taken at some place.
 type simLockPlace struct {
 	pc                uintptr
 	byHolder, byThird bool
@@ -50,7 +53,7 @@ func simWatchLocks(onCycle func()) { simLockTable.onCycle = onCycle }
 
 // simForgetLocks is called before another run in this process.
 func simForgetLocks() {
-	simLockTable.n = 0
+	simLockTable.n, simLockTable.known = 0, 0
 	clear(simLockTable.places[:])
 }
 
@@ -71,12 +74,25 @@ func (l *simHeldLock) liveHolder() *g {
 	return nil
 }
 
+// simPlaceOf returns the entry for a place. No place takes the entry of another, or else the layout of the binary
+// would decide which waits are deadlocks.
 func simPlaceOf(pc uintptr) *simLockPlace {
-	p := &simLockTable.places[uint64(pc)*0x9e3779b97f4a7c15>>56]
-	if p.pc != pc {
-		*p = simLockPlace{pc: pc}
+	t := &simLockTable
+	const size = uint64(len(simLockTable.places))
+	for i := uint64(pc) * 0x9e3779b97f4a7c15 >> 32; ; i++ {
+		switch p := &t.places[i%size]; {
+		case p.pc == pc:
+			return p
+		case p.pc != 0:
+		case uint64(t.known) < size*3/4:
+			t.known++
+			p.pc = pc
+			return p
+		default:
+			t.unkept = simLockPlace{}
+			return &t.unkept
+		}
 	}
-	return p
 }
 
 // simHolds is called by the methods that have taken a lock.

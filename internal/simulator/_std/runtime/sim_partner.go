@@ -7,23 +7,17 @@ import (
 )
 
 // A channel or a WaitGroup has no holder. What comes closest is a partner: the goroutine that last used the
-// other end of the channel, or one that was started after a call of Add. Partners only explain a wait, and
-// decide no verdict. Like the locks they must not change a run, so objects share the entries of fixed tables.
-var simPartners struct {
-	channels [1 << 9]simChanUsers // by a hash of the address
-	tasks    [1 << 9]simTask      // by the number of the goroutine
-}
+// other end of the channel, or one that was started after a call of Add. Partners explain a wait, and show a
+// deadlock through a channel. Like the locks they must not change a run, so their tables have a fixed size.
+
+// simTasks is indexed by the numbers of goroutines, which share its entries.
+var simTasks [1 << 9]simTask
 
 // A simActor is a goroutine, and where it has done something. The zero value is none.
 type simActor struct {
 	gp     guintptr
 	number uint32 // of gp, which may be the g of another goroutine by now
 	pc     uintptr
-}
-
-type simChanUsers struct {
-	address          uintptr
-	receiver, sender simActor // the latest
 }
 
 // A simTask is what one goroutine has to do with others.
@@ -34,7 +28,7 @@ type simTask struct {
 
 	// It has last handed over work by starting a goroutine, or by sending on a channel.
 	started simActor
-	sentOn  uintptr
+	sentOn  simChanRef
 }
 
 // A simTicket is a call of WaitGroup.Add.
@@ -45,8 +39,8 @@ type simTicket struct {
 
 // simForgetPartners is called before another run in this process.
 func simForgetPartners() {
-	clear(simPartners.channels[:])
-	clear(simPartners.tasks[:])
+	simForgetChannels()
+	clear(simTasks[:])
 	clear(simErrands[:])
 	simLastPanic.by = 0
 }
@@ -65,14 +59,21 @@ func (a *simActor) goid() uint64 {
 	return 0
 }
 
-// simUsersOf returns the entry for a channel, which may be that of another one.
-func simUsersOf(address uintptr) *simChanUsers {
-	return &simPartners.channels[uint64(address)*0x9e3779b97f4a7c15>>55]
+func (a *simActor) waitsForLock() bool {
+	return a.goid() != 0 && simLockWaitOf(a.gp.ptr()).address != 0
+}
+
+// simKnownTask returns the entry for gp, or nil.
+func simKnownTask(gp *g) *simTask {
+	if t := &simTasks[gp.sim%uint32(len(simTasks))]; t.number == gp.sim {
+		return t
+	}
+	return nil
 }
 
 // simTaskOf returns the entry for gp, and takes it over if it is that of another goroutine.
 func simTaskOf(gp *g) *simTask {
-	t := &simPartners.tasks[gp.sim%uint32(len(simPartners.tasks))]
+	t := &simTasks[gp.sim%uint32(len(simTasks))]
 	if t.number != gp.sim {
 		*t = simTask{simActor: simActorAt(gp, 0)}
 	}
@@ -82,11 +83,9 @@ func simTaskOf(gp *g) *simTask {
 // simNewChan is called by make.
 func simNewChan(c *hchan) {
 	c.simUse = simMadeBy(getg())
-	if simLockTable.onCycle == nil {
-		return
-	}
-	if u := simUsersOf(uintptr(unsafe.Pointer(c))); u.address == uintptr(unsafe.Pointer(c)) {
-		u.address = 0
+	// Other goroutines may run in parallel with a member, so they must not change the table.
+	if simLockTable.onCycle != nil && getg().sim != 0 {
+		simForgetAddress(uintptr(unsafe.Pointer(c)))
 	}
 }
 
@@ -101,15 +100,16 @@ func simUsesChan(c *hchan, sends bool) {
 
 // simNoteChanUser notes that the calling goroutine uses a channel at pc.
 func simNoteChanUser(c *hchan, sends bool, pc uintptr) {
-	gp, address := getg(), uintptr(unsafe.Pointer(c))
-	u := simUsersOf(address)
-	if u.address != address {
-		*u = simChanUsers{address: address}
+	gp := getg()
+	if c.timer != nil { // no goroutine is at its other end
+		simErrandOf(gp).receivedOn = simChanRef{}
+		return
 	}
+	ref := simEnterChan(c)
 	if sends {
-		u.sender, simTaskOf(gp).sentOn = simActorAt(gp, pc), address
+		ref.users().sender, simTaskOf(gp).sentOn = simActorAt(gp, pc), ref
 	} else {
-		u.receiver, simErrandOf(gp).receivedOn = simActorAt(gp, pc), address
+		ref.users().receiver, simErrandOf(gp).receivedOn = simActorAt(gp, pc), ref
 	}
 }
 
@@ -119,7 +119,7 @@ func simNoteStart(newg, parent *g) {
 		return
 	}
 	t := simTaskOf(parent)
-	t.started, t.sentOn = simActorAt(newg, newg.gopc), 0
+	t.started, t.sentOn = simActorAt(newg, newg.gopc), simChanRef{}
 	if ticket := t.adds; t.left > 0 {
 		t.left--
 		simTaskOf(newg).owes = ticket
@@ -208,15 +208,15 @@ func simPrintPartners(gp *g) {
 		}
 	case waitReasonChanReceive, waitReasonChanSend, waitReasonSelect:
 		if !simPrintChanUsers(gp) {
-			simPrintHelper(simTaskOf(gp))
+			simPrintHelper(gp)
 		}
 	}
 }
 
 // simPrintTickets prints the goroutines for which a WaitGroup seems to wait.
 func simPrintTickets(semaphore uintptr) {
-	for i := range simPartners.tasks {
-		t := &simPartners.tasks[i]
+	for i := range simTasks {
+		t := &simTasks[i]
 		ticket := &t.owes
 		if t.left > 0 && t.adds.semaphore == semaphore {
 			ticket = &t.adds
@@ -232,8 +232,8 @@ func simPrintTickets(semaphore uintptr) {
 func simPrintChanUsers(gp *g) (found bool) {
 	for sg := gp.waiting; sg != nil; sg = sg.waitlink {
 		c := sg.c.get()
-		u := simUsersOf(uintptr(unsafe.Pointer(c)))
-		if c == nil || u.address != uintptr(unsafe.Pointer(c)) {
+		u := simUsersOf(c)
+		if u == nil {
 			continue
 		}
 		partner, role := &u.sender, simabi.RoleSent
@@ -252,11 +252,15 @@ func simPrintChanUsers(gp *g) (found bool) {
 
 // simPrintHelper prints the goroutine that has last got work from a waiter. A reply comes on a channel that
 // nobody has used before.
-func simPrintHelper(t *simTask) {
-	switch u := simUsersOf(t.sentOn); {
-	case t.sentOn == 0:
+func simPrintHelper(gp *g) {
+	t := simKnownTask(gp)
+	if t == nil {
+		return
+	}
+	switch u := t.sentOn.users(); {
+	case t.sentOn == simChanRef{}:
 		simPrintPartner(t.started.goid(), simabi.RoleStarted, t.started.pc)
-	case u.address == t.sentOn:
+	case u != nil:
 		simPrintPartner(u.receiver.goid(), simabi.RoleTook, u.receiver.pc)
 	}
 }
