@@ -5,13 +5,13 @@ package calls
 import (
 	"errors"
 	"fmt"
-	"runtime"
 	"runtime/debug"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // The client is not under test, and the search calls it in ways that its authors may have ruled out.
@@ -55,7 +55,7 @@ func (s *session) within(name string, hasDeadline bool, d time.Duration, f func(
 	a, timer := &attempt{name: name, hasDeadline: hasDeadline, done: make(chan error, 1)}, time.NewTimer(d)
 	defer timer.Stop()
 	go func() {
-		a.goroutine = ownGoroutine()
+		a.goroutine = crash.CurrentGoroutine()
 		a.done <- s.protect(f)
 	}()
 	select {
@@ -67,11 +67,6 @@ func (s *session) within(name string, hasDeadline bool, d time.Duration, f func(
 		a.abandoned, s.abandoned = player.Now(), append(s.abandoned, a)
 		return errSilent
 	}
-}
-
-func ownGoroutine() int {
-	var head [32]byte
-	return waits.GoroutineOf(string(head[:runtime.Stack(head[:], false)]))
 }
 
 // noteUnreturned reports the calls that have been abandoned long ago, and still run.

@@ -3,10 +3,10 @@
 package workload
 
 import (
-	"bytes"
-	"runtime"
 	"slices"
 	"sync"
+
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // Session returns the number of the session whose operation the caller performs, so that a
@@ -20,7 +20,7 @@ import (
 //
 // Session panics unless it is called on the goroutine on which a workload has called the function.
 func Session() int {
-	id := currentGoroutine()
+	id := crash.CurrentGoroutine()
 	callers.Lock()
 	defer callers.Unlock()
 	for _, c := range slices.Backward(callers.all) {
@@ -39,20 +39,20 @@ var callers struct {
 }
 
 type caller struct {
-	goroutine uint64
+	goroutine int
 	session   int
 }
 
 // enterSession makes the goroutine one of a session, until it calls leaveSession.
-func enterSession(session int) (goroutine uint64) {
-	goroutine = currentGoroutine()
+func enterSession(session int) (goroutine int) {
+	goroutine = crash.CurrentGoroutine()
 	callers.Lock()
 	defer callers.Unlock()
 	callers.all = append(callers.all, caller{goroutine, session})
 	return goroutine
 }
 
-func leaveSession(goroutine uint64) {
+func leaveSession(goroutine int) {
 	callers.Lock()
 	defer callers.Unlock()
 	for i, c := range slices.Backward(callers.all) {
@@ -61,18 +61,6 @@ func leaveSession(goroutine uint64) {
 			return
 		}
 	}
-}
-
-// currentGoroutine returns the number with which the caller's traceback begins.
-func currentGoroutine() (id uint64) {
-	var buf [32]byte
-	for _, digit := range bytes.TrimPrefix(buf[:runtime.Stack(buf[:], false)], []byte("goroutine ")) {
-		if digit == ' ' {
-			break
-		}
-		id = 10*id + uint64(digit-'0')
-	}
-	return id
 }
 
 // sessionOf returns the number of a client's session, and begins one if it has none.

@@ -14,10 +14,9 @@ func Report(output string) string {
 	last, above := -1, -1
 	for at := 0; at < len(output); {
 		line := firstLine(output[at:])
-		switch {
-		case beginsReport(line):
+		if beginsReport(line) {
 			last = at
-		case isHeader(line):
+		} else if _, ok := ParseHeader(line); ok {
 			above = last
 		}
 		at += len(line) + 1
@@ -39,17 +38,12 @@ func beginsReport(line string) bool {
 	return hasPrefix(line, "panic: ", "fatal error: ", "runtime: goroutine stack exceeds", "WARNING: DATA RACE")
 }
 
-// isHeader reports whether a line is like "goroutine 7 [running]:".
-func isHeader(line string) bool {
-	return strings.HasPrefix(line, "goroutine ") && strings.Contains(line, " [") && strings.HasSuffix(line, "]:")
-}
-
 // Stacks returns the stack of each goroutine in a text, with its header. In a report the first
 // is the one that has failed. The Go runtime's own, goroutine 0, is left out.
 func Stacks(text string) (stacks []string) {
 	for at := 0; at < len(text); {
 		part := firstLine(text[at:])
-		if isHeader(part) && !strings.HasPrefix(part, "goroutine 0 ") {
+		if h, ok := ParseHeader(part); ok && h.Name != "0" {
 			part = before(text[at:], "\n\n")
 			stacks = append(stacks, part)
 		}
@@ -73,23 +67,32 @@ type Frame struct {
 func Frames(stack string) (frames []Frame) {
 	lines := strings.Split(stack, "\n")
 	for i := 1; i < len(lines); i++ {
-		call, pos := strings.TrimSpace(lines[i-1]), position(lines[i])
-		if pos == "" {
-			continue
-		}
-		if name, ok := strings.CutPrefix(call, "created by "); ok {
-			frames = append(frames, Frame{before(name, " in goroutine "), pos, true})
-		} else if open := strings.LastIndexByte(call, '('); open > 0 && strings.HasSuffix(call, ")") {
-			frames = append(frames, Frame{call[:open], pos, false})
+		if f, ok := frameOf(lines[i-1], lines[i]); ok {
+			frames = append(frames, f)
 		}
 	}
 	return frames
 }
 
+// frameOf parses the two lines of a call.
+func frameOf(first, second string) (f Frame, ok bool) {
+	call, pos := strings.TrimSpace(first), position(second)
+	if pos == "" {
+		return Frame{}, false
+	}
+	if name, ok := strings.CutPrefix(call, "created by "); ok {
+		return Frame{before(name, " in goroutine "), pos, true}, true
+	}
+	if open := strings.LastIndexByte(call, '('); open > 0 && strings.HasSuffix(call, ")") {
+		return Frame{call[:open], pos, false}, true
+	}
+	return Frame{}, false
+}
+
 // position returns the file and line in the second line of a frame, or "".
 func position(line string) string {
 	pos := before(before(strings.TrimSpace(line), " +0x"), " fp=0x")
-	file := strings.TrimRight(pos, "0123456789")
+	file := strings.TrimRight(pos, digits)
 	if !hasPrefix(line, " ", "\t") || file == pos || !strings.HasSuffix(file, ":") {
 		return ""
 	}

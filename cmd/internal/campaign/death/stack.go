@@ -39,7 +39,7 @@ func UserFrame(report string) string {
 func Steady(text string) string {
 	text = ours.ReplaceAllString(text, "")
 	text = register.ReplaceAllString(text, "")
-	text = routine.ReplaceAllString(text, "goroutine N [")
+	text = withoutNumbers(text)
 	text = creator.ReplaceAllString(text, "${1}N")
 	text = arguments.ReplaceAllStringFunc(text, func(line string) string {
 		if !strings.Contains(line, "(0x") && !strings.Contains(line, "({0x") {
@@ -48,6 +48,17 @@ func Steady(text string) string {
 		return arguments.ReplaceAllString(line, "$1(...)")
 	})
 	return address.ReplaceAllString(text, "0xN")
+}
+
+// withoutNumbers replaces the number in the header of each stack by N.
+func withoutNumbers(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if h, ok := crash.ParseHeader(line); ok && (h.Number() > 0 || h.Name == "0") {
+			lines[i] = h.Named("N")
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // tidy is steady for the stack of a run in the target's own process. It also leaves out the engine's calls,
@@ -65,7 +76,7 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 // Settled returns an outcome without anything that differs between equal runs.
 func Settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
-	hasStack := o.Ending == wire.Panic || o.Ending == wire.Violated && routine.MatchString(o.Text)
+	hasStack := o.Ending == wire.Panic || o.Ending == wire.Violated && withoutNumbers(o.Text) != o.Text
 	if hasStack && engine.OfRun(o).Servers {
 		o.Text = Steady(o.Text)
 	} else if hasStack {

@@ -1,16 +1,12 @@
 package symptom
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
-
-// header matches the line above the stack of a goroutine. A letter is the name that sentences have for it.
-var header = regexp.MustCompile(`^\s*goroutine (?:([A-J])|\w+) \[.*\]:$`)
 
 // AllCalls is as many calls of a stack as anybody reads.
 const AllCalls = 16
@@ -32,10 +28,10 @@ func Lines(text string, calls int) (lines []Line) {
 			continue
 		}
 		lines, stack = append(lines, stackLines(stack, calls)...), nil
-		switch match := header.FindStringSubmatch(all[i]); {
-		case match != nil && match[1] != "":
-			lines = append(lines, Line{Text: "goroutine " + match[1] + ":"})
-		case match == nil && strings.TrimSpace(all[i]) != "":
+		switch h, isHeader := crash.ParseHeader(strings.TrimSpace(all[i])); {
+		case isHeader && "A" <= h.Name && h.Name <= "J": // the name that sentences have for it
+			lines = append(lines, Line{Text: "goroutine " + h.Name + ":"})
+		case !isHeader && strings.TrimSpace(all[i]) != "":
 			lines = append(lines, Line{Text: strings.ReplaceAll(all[i], "\t", "    ")})
 		}
 	}

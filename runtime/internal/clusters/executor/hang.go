@@ -157,7 +157,7 @@ const betweenGoroutines = "(at that moment it was between two goroutines; replay
 // ifRunning returns the first stack of a dump if its goroutine has a thread. If none has, the Go runtime begins with
 // the oldest goroutine, which only waits.
 func ifRunning(stack string) string {
-	if header, _, _ := strings.Cut(stack, "\n"); strings.Contains(header, " m=nil ") {
+	if h, _ := crash.ParseHeader(stack); h.OffThread {
 		return betweenGoroutines
 	}
 	return stack

@@ -56,7 +56,7 @@ func messageOf(lines []string) (m Message) {
 
 // isFrame reports whether a message is a part of a stack trace.
 func (m Message) isFrame() bool {
-	if strings.HasPrefix(m[0], "goroutine ") && strings.HasSuffix(m[0], "]:") {
+	if _, ok := crash.ParseHeader(m[0]); ok {
 		return true
 	}
 	return len(m) > 1 && hasPattern(`^\S+\.go:\d+( \+0x[0-9a-f]+)?$`, m[1]) && hasPattern(`^(created by .*|\S+|\S+\(.*\))$`, m[0])

@@ -224,7 +224,7 @@ func (c *Chain) sentence(g int, callers string) string {
 		} else if p.Role == roleHolds {
 			place = "in " + p.Calls[0].Short() // such as sync.(*Once).doSlow
 		}
-		if other := c.stacks[p.Goroutine]; p.Role == roleHolds && p.Goroutine != g && strings.Contains(header(other), "[sync.RWMutex.Lock") && isAt(other, p.Calls[0].Pos) {
+		if other := c.stacks[p.Goroutine]; p.Role == roleHolds && p.Goroutine != g && stateOf(other) == "sync.RWMutex.Lock" && isAt(other, p.Calls[0].Pos) {
 			p.Role = roleQueued
 		}
 		if i > 0 && !strings.HasPrefix(roles[p.Role], ";") {

@@ -60,7 +60,8 @@ const (
 // perMachine sets the goroutines of several machines apart: their numbers begin at its multiples.
 const perMachine = 1 << 25
 
-// Read parses the examinations of some machines. It ignores a last line that is cut short.
+// Read parses the examinations of some machines. It ignores a last line that is cut short, and panics with an error
+// of ijongo if a stack has an unknown format.
 func Read(texts ...string) *Examination {
 	e := &Examination{waits: map[int]*Wait{}, stacks: map[int]string{}}
 	e.uses = map[string]map[int]use{reads: {}, wrote: {}, serves: {}, accepts: {}}
@@ -98,8 +99,9 @@ func (e *Examination) read(text string, base int) {
 			e.uses[kind][g] = useOf(kind, strings.Fields(line)[2:])
 		}
 	}
-	for _, stack := range crash.Stacks(text) {
-		e.stacks[base+GoroutineOf(stack)] = strings.TrimSpace(stack)
+	_, stacks, _ := strings.Cut("\n"+text, "\n\n")
+	for _, stack := range readStacks(stacks) {
+		e.stacks[base+GoroutineOf(stack)] = stack
 	}
 }
 

@@ -18,28 +18,72 @@ func Stacks() []string {
 	for size := 1 << 18; ; size *= 4 {
 		buf := make([]byte, size)
 		if n := runtime.Stack(buf, true); n < size {
-			return strings.Split(strings.TrimSpace(string(buf[:n])), "\n\n")
+			return readStacks(string(buf[:n]))
 		}
 	}
 }
 
-// GoroutineOf returns the number of the goroutine whose stack a text is, or 0.
-func GoroutineOf(stack string) int {
-	if words := strings.Fields(header(stack)); len(words) > 1 {
-		return int(number(words[1]))
+// readStacks splits a text that consists of stacks. It ends the process with an error of ijongo if the format or a
+// state is unknown, because a goroutine whose wait is not understood would pass for one that is not stuck.
+func readStacks(text string) []string {
+	stacks, err := crash.AllStacks(text)
+	for i, stack := range stacks {
+		if stacks[i] = strings.TrimSpace(stack); !isKnown(stateOf(stack)) {
+			err = crash.UnknownFormat(firstLine(stack))
+		}
 	}
-	return 0
+	if err != nil {
+		panic(crash.Prefix + err.Error())
+	}
+	return stacks
 }
 
-func header(stack string) string { return strings.SplitN(stack, "\n", 2)[0] }
+// GoroutineOf returns the number of the goroutine whose stack a text is, or 0.
+func GoroutineOf(stack string) int {
+	h, _ := crash.ParseHeader(stack)
+	return h.Number()
+}
 
-// states has the beginnings of the states in a header, and what a goroutine in such a state waits for.
-var states = []struct{ prefix, awaited string }{
-	{"sync.RWMutex.RLock", "a read lock"}, {"sync.RWMutex.", "a lock"}, {"sync.Mutex.", "a lock"},
-	{"sync.WaitGroup.", "a WaitGroup"}, {"sync.Cond.", "a Cond"},
-	{"chan receive (nil", "a nil channel"}, {"chan send (nil", "a nil channel"}, {"select (no cases)", "ever"},
+// stateOf returns the state of the goroutine whose stack a text is, or "".
+func stateOf(stack string) string {
+	h, _ := crash.ParseHeader(stack)
+	return h.State
+}
+
+func firstLine(text string) string { return strings.SplitN(text, "\n", 2)[0] }
+
+// A state is that of a goroutine, with what it waits for.
+type state struct{ name, awaited string }
+
+// states are those in which a goroutine waits for something of the program.
+var states = []state{
+	{"sync.RWMutex.RLock", "a read lock"}, {"sync.RWMutex.Lock", "a lock"}, {"sync.Mutex.Lock", "a lock"},
+	{"sync.WaitGroup.Wait", "a WaitGroup"}, {"sync.Cond.Wait", "a Cond"},
+	{"chan receive (nil chan)", "a nil channel"}, {"chan send (nil chan)", "a nil channel"}, {"select (no cases)", "ever"},
 	{"chan send", "a receiver"}, {"chan receive", "a sender"}, {"select", "a channel"},
 	{"sleep", "a timer"}, {"IO wait", theNetwork},
+}
+
+// otherStates are those in which a goroutine runs, or waits for the Go runtime or for its turn as a coroutine.
+var otherStates = []string{
+	"idle", "runnable", "running", "syscall", "waiting", "dead", "copystack", "leaked", "preempted", "waiting for cgo callback",
+	"coroutine", "semacquire", "panicwait", "debug call", "dumping heap", "stopping the world", "flushing proc caches",
+	"synctest.Run", "synctest.Wait", "finalizer wait", "cleanup wait", "GOMAXPROCS updater (idle)",
+	"garbage collection", "garbage collection scan", "force gc (idle)", "wait for GC cycle", "GC assist marking", "GC assist wait",
+	"GC sweep wait", "GC scavenge wait", "GC worker (idle)", "GC worker (active)", "GC mark termination", "GC weak to strong wait",
+	"trace reader (blocked)", "trace goroutine status", "trace proc status", "page trace flush",
+}
+
+func isKnown(name string) bool { return awaitedIn(name) != "" || slices.Contains(otherStates, name) }
+
+// awaitedIn returns what a goroutine in a state waits for, or "".
+func awaitedIn(name string) string {
+	for _, s := range states {
+		if s.name == name {
+			return s.awaited
+		}
+	}
+	return ""
 }
 
 // kernelCalls has calls in a stack, and what a goroutine in them waits for. Its state does not tell, because the
@@ -66,12 +110,7 @@ func awaited(stack string) string {
 	if strings.Contains(stack, "/nodes/environment.(*Process).Call(") {
 		return "a response"
 	}
-	for _, s := range states {
-		if strings.Contains(header(stack), " ["+s.prefix) {
-			return s.awaited
-		}
-	}
-	return ""
+	return awaitedIn(stateOf(stack))
 }
 
 // AtLock reports whether a goroutine waits for a sync.Mutex or sync.RWMutex.
@@ -106,7 +145,7 @@ func Calls(stack string) []crash.Frame {
 // starter returns the function that has started a goroutine, and the number of the goroutine in which it has.
 func starter(stack string) (f crash.Frame, parent int) {
 	_, line, _ := strings.Cut(stack, "\ncreated by ")
-	function, in, _ := strings.Cut(header(line), " in goroutine ")
+	function, in, _ := strings.Cut(firstLine(line), " in goroutine ")
 	return crash.Frame{Func: function}, int(number(in))
 }
 

@@ -97,8 +97,8 @@ func TestKeepDeadlocked(t *testing.T) {
 		name, text, holder string
 		want               bool
 	}{
-		{"the holder has ended", "waiter 1 1\nholder 0 false example.com/kv.get kv.go:1\n", "", true},
-		{"a signal", "waiter 1 1\nholder 0 signal example.com/kv.get kv.go:1\n", "", false},
+		{"the holder has ended", "waiter 1 1\nholder 0 false example.com/kv.get kv.go:1\n", "running", true},
+		{"a signal", "waiter 1 1\nholder 0 signal example.com/kv.get kv.go:1\n", "running", false},
 		{"the holder waits for work", elsewhere + "blocked 2 1 false\n", "chan receive", false},
 		{"and holds up a request", "waiter 1 1\nabandoned 1\nholder 2 false example.com/kv.flush kv.go:7\n", "sleep", true},
 		{"long polls take turns", "waiter 1 1\nabandoned 1\nholder 2 false example.com/kv.get kv.go:1\nblocked 2 1 false\n", "chan receive", false},
