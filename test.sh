@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Checks the format of all code, vets it, and tests every package and command. It prints what each stage costs.
 # With arguments it runs other stages: ./test.sh lint slow
-# CI adds ./test.sh rest, docker and costly. The stages extra, found and releases build real servers.
+# .ci/run adds ./test.sh rest. The stages extra, found and releases build real servers.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format vet simulator tests)
 rest=(pin lint platforms examples std race browser slow)
-named=(costly times extra found releases long cross docker)
+named=(extended times extra found releases long cross docker)
 # By default the other examples are only formatted.
 small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./bench/...)
@@ -139,7 +139,7 @@ declaring() {
 busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 
 # run_tests runs go test with some flags on the directories that are the lines of its first argument.
-# The costly tests take most of an hour on a machine with two cores.
+# The slow tests take most of an hour on a machine with two cores.
 run_tests() {
 	local dirs
 	mapfile -t dirs <<<"$1"
@@ -180,28 +180,46 @@ remove_docker() {
 	[ -z "$(docker images -q "$own")" ] || docker rmi "$own" >/dev/null
 }
 
-# run_slow runs go test with some flags on the packages that declare a slow test. Its first argument is a regular
-# expression for the names of those tests.
+# run_slow runs go test with some flags on the packages that declare a slow test.
 run_slow() {
 	export IJONGO_SLOW=1
 	simulated 0 net/http # as ijongo fuzz builds it
 	simulated "$(go env CGO_ENABLED)" -trimpath=false net/http # as ijongo test builds it
-	dirs=$(declaring "($1)\(")
+	dirs=$(declaring '\w+_Slow\(')
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
-	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race "${@:2}" >&2 |
-		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" "${@:2}"
+	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race "$@" >&2 |
+		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" "$@"
 }
 
-# costly lists the slow tests that the stage slow leaves to the stage costly.
-costly() { grep '^Test' testdata/costly.txt; }
+# extended lists the slow tests that the stage slow leaves to the stage extended.
+extended() { grep '^Test' testdata/extended.txt; }
 
-# costly_pattern prints that list as a value of -run or -skip.
-costly_pattern() { costly | sed 's,[^/]\+,^&$,g' | paste -sd '|'; }
+# usual lists the other slow tests. Each script counts as a test.
+usual() {
+	{
+		git grep -hE '^func Test\w+_Slow\(' -- '*_test.go' | sed -E 's/^func (\w+).*/\1/' | grep -vx TestScript_Slow
+		basename -s .txtar testdata/script/*.txtar | sed 's,^,TestScript_Slow/,'
+	} | sort -u | grep -vxFf <(extended)
+}
 
-stage_slow() { run_slow '\w+_Slow' -run '_Slow$' -skip "$(costly_pattern)"; }
+# PART divides the stages slow and extended among machines: PART=2/4 ./test.sh slow
+PART=${PART:-1/1}
+if ! [[ $PART =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] || [ "${BASH_REMATCH[1]}" -gt "${BASH_REMATCH[2]}" ]; then
+	echo "test.sh: PART=$PART is no part (write 2/4 for the second of four)" >&2
+	exit 2
+fi
 
-stage_costly() { run_slow "$(costly | cut -d/ -f1 | uniq | paste -sd '|')" -run "$(costly_pattern)"; }
+# part prints the lines of its input that belong to PART if its argument is 1, and the others if that is 0.
+part() { awk -v part="${PART%/*}" -v parts="${PART#*/}" -v inside="$1" '((NR - 1) % parts + 1 == part) == inside'; }
+
+# pattern turns a list of tests into a value of -run or -skip.
+pattern() { sed 's,[^/]\+,^&$,g' | paste -sd '|'; }
+
+# This names what it leaves out, so that a test which no list has runs in every part instead of in none.
+stage_slow() { run_slow -run '_Slow$' -skip "$({ extended && usual | part 0; } | pattern)"; }
+
+stage_extended() { run_slow -run "$(extended | part 1 | pattern)"; }
 
 # This runs the stage tests again, and prints its slowest tests and scripts.
 stage_times() {
@@ -258,7 +276,7 @@ stage_releases() {
 # The default stages build as go install and plain go test do, and so reuse what those have compiled. The other
 # stages build the same code in many temporary directories, which share compiled packages only with -trimpath.
 run_stage() (
-	if [[ " ${stages[*]} times " != *" $1 "* ]]; then
+	if [[ " ${stages[*]} times " != *" $1 "* && $GOFLAGS != *-trimpath* ]]; then
 		GOFLAGS+=" -trimpath"
 	fi
 	"stage_$1"

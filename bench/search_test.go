@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/isolate"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
@@ -86,7 +87,7 @@ func TestSearchAndCompare_Slow(t *testing.T) {
 	flags := []string{"search", "raft-harnesses", "-only", "^no-log-check-before-vote, simulator$", "-seeds", "1", "-cpu", "1m", "-dir", dir}
 	text, err := output(t, slices.Concat(flags, []string{"-arms", "swarm,swarm@7", "-save", saved})...)
 	if errors.Is(err, isolate.ErrUnavailable) {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	if err != nil || !strings.Contains(text, "| simulator | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| simulator | bugs | swarm@7 | 1 |") {
 		t.Fatalf("%v: %s", err, text)

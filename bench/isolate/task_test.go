@@ -7,6 +7,8 @@ import (
 	"os"
 	"slices"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testhost"
 )
 
 // A view is what a process sees of its namespaces.
@@ -41,7 +43,7 @@ func TestMain(m *testing.M) {
 func TestCall(t *testing.T) {
 	v, err := Call[view](t.Context(), "look", "")
 	if errors.Is(err, ErrUnavailable) {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	if err != nil || v.PID != 1 || !slices.Equal(v.Interfaces, []string{"lo"}) {
 		t.Errorf("got %+v, %v; want the first process, with only the loopback interface", v, err)

@@ -19,26 +19,21 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	aflfuzz "github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // These tests have the real tools search testdata/target: the version in PATH
 // and, if there is one, the one that has IJON.
 
-// eachTool runs a test with every version, or says why there is none.
+// eachTool runs a test with every version, and says why one is missing.
 func eachTool(t *testing.T, test func(t *testing.T, tool rig.Tool)) {
 	if testing.Short() {
 		t.Skip("builds a target and runs afl-fuzz")
 	}
 	tools, missing := rig.Tools()
 	if missing != nil {
-		t.Log(missing)
-	}
-	if len(tools) == 0 {
-		if os.Getenv("IJONGO_AFL") == "required" {
-			t.Fatal(missing)
-		}
-		t.Skip(missing)
+		t.Run("missing", func(t *testing.T) { testhost.Lacks(t, missing) })
 	}
 	for _, tool := range tools {
 		t.Run(tool.Version, func(t *testing.T) { test(t, tool) })

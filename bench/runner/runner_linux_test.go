@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/isolate"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -171,7 +172,7 @@ func TestRunnerRecordsAndResumes_Slow(t *testing.T) {
 	r := &Runner{Dir: builds, Parallel: 1, Log: &log}
 	records, err := r.Run(t.Context(), jobs)
 	if errors.Is(err, isolate.ErrUnavailable) {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testhost"
 )
 
 // completed returns the words in a list of completions, without their descriptions.
@@ -69,7 +71,7 @@ func TestCompletionInShells(t *testing.T) {
 	for shell := range completionScripts {
 		t.Run(shell, func(t *testing.T) {
 			if _, err := exec.LookPath(shell); err != nil {
-				t.Skip(err)
+				testhost.Lacks(t, err)
 			}
 			home := t.TempDir()
 			if err := os.WriteFile(home+"/lost.scenario", nil, 0o666); err != nil {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"flag"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -106,7 +104,9 @@ func runScripts(t *testing.T, files []string, setup func(*testscript.Env) error)
 		UpdateScripts:       *update,
 		Setup:               setup,
 		Condition:           condition,
-		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "release": release, "drawsearches": drawSearches},
+		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
+			"exits": exits, "harness": harness, "bins": bins, "release": release, "drawsearches": drawSearches,
+		},
 	})
 }
 
@@ -161,37 +161,6 @@ const scriptDate = "2026-12-31T12:00:00Z"
 
 const trimpath = "-trimpath"
 
-// envAFL502 names the directory with the commands of AFL++ 5.02c.
-const envAFL502 = "AFL_TOOLS_502"
-
-// condition reports whether a script may use cgo, and with it the race detector,
-// PID and network namespaces, the Landlock of Linux 6.12, the afl-fuzz in PATH, and that of 5.02c.
-func condition(name string) (bool, error) {
-	switch name {
-	case "cgo":
-		out, err := exec.Command("go", "env", "CGO_ENABLED").Output()
-		return strings.TrimSpace(string(out)) == "1", err
-	case "fsgsbase": // the simulation of C needs these instructions of amd64
-		info, _ := os.ReadFile("/proc/cpuinfo") // a host without the file has no simulation of C either
-		return strings.Contains(string(info), " fsgsbase"), nil
-	case "namespaces":
-		return exec.Command("unshare", "-Urpnf", "--mount-proc", "true").Run() == nil, nil
-	case "landlock":
-		const createRuleset, askVersion, scopes = 444, 1, 6
-		version, _, errno := syscall.Syscall(createRuleset, 0, 0, askVersion)
-		return errno == 0 && version >= scopes, nil
-	case "afl":
-		_, err := exec.LookPath("afl-fuzz")
-		if err != nil && os.Getenv("IJONGO_AFL") == "required" {
-			return false, err
-		}
-		return err == nil, nil
-	case "afl502":
-		return os.Getenv(envAFL502) != "", nil
-	}
-	return false, fmt.Errorf("unknown condition %q", name)
-}
-
 // exits runs a program that must end with an exit code: exits CODE PROGRAM ARG...
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
@@ -202,4 +171,14 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if got := exitCodeOf(ts, args[1], args[2:]...); got != want {
 		ts.Fatalf("exit code %d, want %d", got, want)
 	}
+}
+
+// harness copies a module of testdata/harness into the current directory, for this runtime: harness NAME
+func harness(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: harness NAME")
+	}
+	root := ts.Getenv("ROOT")
+	ts.Check(os.CopyFS(ts.MkAbs("."), os.DirFS(filepath.Join(root, "testdata", "harness", args[0]))))
+	ts.Check(ts.Exec("go", "mod", "edit", "-replace", "github.com/ijongo/ijongo/runtime="+filepath.Join(root, "runtime")))
 }

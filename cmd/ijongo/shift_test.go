@@ -9,7 +9,7 @@ import (
 )
 
 // shiftedMain is the command as the scripts run it: SEED_SHIFT shifts the seed of ijongo fuzz -seed N.
-// A script that needs the very seed that it names begins with the line env SEED_SHIFT=.
+// A script that needs the very seed that it names begins with the line env SEED_SHIFT=, and a comment that says why.
 func shiftedMain() {
 	args := os.Args[1:]
 	if i := slices.Index(args, "-seed"); i > 0 && i+1 < len(args) && args[0] == "fuzz" {

@@ -17,6 +17,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/term"
 	"github.com/creack/pty"
+
+	"github.com/ijongo/ijongo/internal/base/testhost"
 )
 
 // shown is a module with a fuzz function that fails, and one that does not.
@@ -123,7 +125,7 @@ func start(t *testing.T, dir string, args ...string) *session {
 	t.Helper()
 	us, tty, err := pty.Open()
 	if err != nil {
-		t.Skipf("no pseudo terminal: %v", err)
+		testhost.Lacks(t, "no pseudo terminal: ", err)
 	}
 	if err := pty.Setsize(us, &pty.Winsize{Rows: 50, Cols: 130}); err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
@@ -17,10 +18,10 @@ import (
 func TestC_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" || runtime.GOARCH != "amd64" {
-		t.Skip("needs cgo and amd64")
+		testhost.Lacks(t, "needs cgo and amd64")
 	}
 	if info, err := os.ReadFile("/proc/cpuinfo"); err != nil || !strings.Contains(string(info), " fsgsbase") {
-		t.Skip("needs a processor with FSGSBASE") // or else C would sleep in real time
+		testhost.Lacks(t, "needs a processor with FSGSBASE") // or else C would sleep in real time
 	}
 	binary := build(t, "c", true, "test", "-c")
 	if r := run(t, binary, "", ""); r.code != 0 {

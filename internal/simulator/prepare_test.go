@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestPrepareDownloaded(t *testing.T) {
 	tc, err := toolchainOf(t.Context(), ".")
 	if err != nil {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	dir := t.TempDir()
 	t.Setenv("XDG_CACHE_HOME", dir)

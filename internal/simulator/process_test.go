@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
@@ -37,7 +38,7 @@ func isolated(t *testing.T, binary string, env []string, args ...string) {
 	t.Helper()
 	unshare := []string{"--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"}
 	if out, err := exec.Command("unshare", append(unshare, "true")...).CombinedOutput(); err != nil {
-		t.Skipf("no namespaces: %v: %s", err, out)
+		testhost.Lacks(t, "no namespaces: ", err, ": ", string(out))
 	}
 	// The shell is process 1, which ignores signals and reaps orphans.
 	args = slices.Concat(unshare, []string{"sh", "-c", `env "$@"; exit $?`, "sh"}, env, []string{binary, "-test.v", "-test.timeout=5m"}, args)

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
@@ -61,7 +62,7 @@ func passInOwnNetwork(t *testing.T, binary, test string, args ...string) (output
 	out, err := cmd.CombinedOutput()
 	switch {
 	case cmd.ProcessState == nil:
-		t.Skip("needs user and network namespaces:", err)
+		testhost.Lacks(t, "needs user and network namespaces: ", err)
 	case err != nil || !strings.Contains(string(out), "--- PASS: "+test):
 		t.Fatalf("%v\n%s", err, out)
 	}

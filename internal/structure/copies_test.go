@@ -13,7 +13,7 @@ var update = flag.Bool("update", false, "write the copies")
 
 // TestCopies keeps the code that both modules need equal, since neither can import the other's internal packages.
 func TestCopies(t *testing.T) {
-	for _, name := range []string{"counts", "testseed", "testslow"} {
+	for _, name := range []string{"counts", "testhost", "testseed", "testslow"} {
 		file := name + "/" + name + ".go"
 		checkCopy(t, "runtime/internal/common/"+file, "internal/base/"+file)
 	}

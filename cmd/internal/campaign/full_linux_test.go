@@ -6,13 +6,15 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testhost"
 )
 
 // A disk that is full stops the campaign, names the file and loses nothing.
 func TestFullDisk(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"); err != nil {
-		t.Skipf("cannot mount a small disk (are you root?): %v", err)
+		testhost.Lacks(t, "cannot mount a small disk (are you root?): ", err)
 	}
 	t.Cleanup(func() { // when the directory has been closed
 		if err := syscall.Unmount(dir, 0); err != nil {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/simulator"
@@ -24,7 +25,7 @@ func forks(t testing.TB, env ...string) *Binary {
 	}
 	overlay, toolchain, err := simulator.Prepare(t.Context(), dir)
 	if err != nil {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	b := &Binary{Package: "forks", Path: filepath.Join(t.TempDir(), "forks.test"), Dir: dir, Wall: time.Minute, Forks: true}
 	cmd := goenv.Env(toolchain).With("GOWORK=off").With(env...).Command(t.Context(), dir, "test", "-c", "-vet=off", "-overlay", overlay, "-o", b.Path)
@@ -108,7 +109,7 @@ func TestForks(t *testing.T) {
 func TestForksWithCgo_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" {
-		t.Skip("no cgo")
+		testhost.Lacks(t, "no cgo")
 	}
 	b := forks(t, "GOFLAGS=-trimpath=false") // as package suite builds
 	sameAsFresh(t, b)

@@ -16,6 +16,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
@@ -108,7 +109,7 @@ func ownNetwork(t *testing.T) bool {
 	}
 	switch out, err := cmd.CombinedOutput(); {
 	case cmd.ProcessState == nil:
-		t.Skip("needs user and network namespaces:", err)
+		testhost.Lacks(t, "needs user and network namespaces: ", err)
 	case err != nil:
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -27,7 +27,7 @@
 //	saved       the saved failures that plain go test replays, or cannot judge
 //	constants   the names and limits that the build has found in the code
 //
-// The utilities are counts, deep, hashing, posix, protobuf, testseed, testslow and testworker.
+// The utilities are counts, deep, hashing, posix, protobuf, testhost, testseed, testslow and testworker.
 //
 // No package here imports one below nodes or clusters. If one engine needs code of the other, move that code here.
 package common

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/testhost"
 )
 
 // traceback returns a report with a message and calls, in which ~ stands for this module.
@@ -134,7 +135,7 @@ func TestExplain(t *testing.T) {
 
 func TestInjectedErrorIsNoLack(t *testing.T) {
 	if Full(os.TempDir(), littleSpace) != nil || Full(".", littleSpace) != nil || posix.Limit(posix.Descriptors) < 2*fewDescriptors {
-		t.Skip("the host is short of space or descriptors")
+		testhost.Lacks(t, "the host is short of space or descriptors")
 	}
 	if err := Behind("write wal: no space left on device\naccept: too many open files\nmmap: cannot allocate memory"); err != nil {
 		t.Error(err)

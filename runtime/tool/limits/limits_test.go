@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/testhost"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
@@ -71,7 +72,7 @@ func TestFree(t *testing.T) {
 func TestTasksOfUser(t *testing.T) {
 	threads, err := os.ReadDir("/proc/self/task")
 	if err != nil {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	if got := (&Limits{proc: "/proc"}).tasksOfUser(); got < int64(len(threads)) {
 		t.Errorf("%d tasks, and this process alone has %d", got, len(threads))

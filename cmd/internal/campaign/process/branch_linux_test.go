@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/testhost"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -222,7 +223,7 @@ func TestBranches_Slow(t *testing.T) {
 func slowed(t *testing.T, binary, call string) string {
 	strace := fmt.Sprintf("strace -D -f -qq --seccomp-bpf -o /dev/null -e trace=%s -e inject=%[1]s:delay_enter=2000", call)
 	if out, err := exec.Command("sh", "-c", strace+" true").CombinedOutput(); err != nil {
-		t.Skipf("needs strace and ptrace: %v: %s", err, out)
+		testhost.Lacks(t, "needs strace and ptrace: ", err, ": ", string(out))
 	}
 	name := filepath.Join(t.TempDir(), "slowed")
 	if err := os.WriteFile(name, fmt.Appendf(nil, "#!/bin/sh\nexec %s %s \"$@\"\n", strace, quote.Shell(binary)), 0o755); err != nil {

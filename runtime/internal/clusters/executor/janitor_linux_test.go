@@ -6,12 +6,14 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/testhost"
 )
 
 func TestTidyKeepsToItsNamespace(t *testing.T) {
 	link, err := os.Readlink("/proc/self/ns/pid")
 	if err != nil {
-		t.Skip(err)
+		testhost.Lacks(t, err)
 	}
 	const noProcess = "99999999" // above the greatest pid_max
 	own := dirPrefix() + noProcess

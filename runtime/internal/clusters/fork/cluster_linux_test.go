@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/testhost"
 )
 
 // A cluster does for the tests what package executor does for a search. It has one run at a time.
@@ -32,7 +33,7 @@ var machineNames = []string{"harness", "a"}
 // checks that nothing is left of them.
 func newCluster(t *testing.T) *cluster {
 	if err := prepare(); err != nil {
-		t.Skipf("no snapshots: %v", err)
+		testhost.Lacks(t, "no snapshots: ", err)
 	}
 	c := &cluster{T: t, dir: tempDir(t) + "/run"}
 	t.Cleanup(c.close)

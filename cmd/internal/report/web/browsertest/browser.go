@@ -20,6 +20,8 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/ijongo/ijongo/internal/base/testhost"
 )
 
 var screenshots = flag.String("screenshots", "", "write screenshots of the pages into this `folder`")
@@ -30,9 +32,7 @@ const Patience = 2 * time.Minute
 // The size of the window.
 const Width, Height = 1360, 900
 
-// Start starts Chromium without a window, for the whole test. The test
-// is skipped with -short, and where there is none, unless IJONGO_BROWSER is
-// "required".
+// Start starts Chromium without a window, for the whole test. The test is skipped with -short.
 func Start(t *testing.T) context.Context {
 	t.Helper()
 	if testing.Short() {
@@ -46,10 +46,7 @@ func Start(t *testing.T) context.Context {
 		}
 	}
 	if path == "" {
-		if os.Getenv("IJONGO_BROWSER") == "required" {
-			t.Fatal("no chromium in PATH, and IJONGO_BROWSER=required (install Debian's package chromium)")
-		}
-		t.Skip("no chromium in PATH (Debian's package chromium has it)")
+		testhost.Lacks(t, "no chromium in PATH (Debian's package chromium has it)")
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(t.TempDir()), chromedp.WindowSize(Width, Height),
