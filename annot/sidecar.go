@@ -44,6 +44,7 @@ type Sidecar struct {
 	Packages []*SidecarPackage
 
 	Suspicions []SidecarSuspicion
+	Surplus    *Error // at the first seq line that is one too many, or nil; it is among the errors too
 
 	firstLines map[int]int // see FirstLine
 }

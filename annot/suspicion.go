@@ -182,8 +182,20 @@ type SidecarSuspicion struct {
 	Package string // of the package line above it; empty without one
 }
 
-// suspicion parses a seq line.
+// SurplusSuspicion returns the error for the first suspicion beyond [ijon.MaxSuspicions].
+func SurplusSuspicion(pos token.Position) *Error {
+	return ErrorAt(pos, "remove some, or divide them among several harnesses", "the program has more than %d suspicions", ijon.MaxSuspicions)
+}
+
+// suspicion parses a seq line. It spends no time on those that are too many.
 func (p *sidecarParser) suspicion(s span) {
+	if len(p.sidecar.Suspicions) == ijon.MaxSuspicions {
+		if p.sidecar.Surplus == nil {
+			p.sidecar.Surplus = SurplusSuspicion(p.position(s.lo))
+			p.errs = append(p.errs, p.sidecar.Surplus)
+		}
+		return
+	}
 	p.ungrouped = true
 	d := p.directive(s)
 	p.ungrouped = false

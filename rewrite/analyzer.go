@@ -1,6 +1,7 @@
 package rewrite
 
 import (
+	"context"
 	"go/token"
 	"path/filepath"
 
@@ -42,7 +43,7 @@ func analyze(pass *analysis.Pass) (any, error) {
 	}
 	errs = append(errs, prog.groups.Resolve(prog.Program, prog.annotations.placeNames())...)
 	errs = append(errs, prog.annotations.checkActions()...)
-	errs = append(errs, prog.planSuspicions()...)
+	errs = append(errs, prog.planSuspicions(context.Background())...)
 	errs = append(errs, prog.planWrites()...)
 	for _, name := range goFiles(pass.IgnoredFiles) {
 		faults, err := prog.leftOut(name, notInBuild)

@@ -3,6 +3,7 @@ package rewrite
 import (
 	"fmt"
 	"go/token"
+	"go/types"
 	"regexp"
 	"slices"
 
@@ -20,13 +21,14 @@ type annotations struct {
 	injected map[token.Position]bool // directives that have an ID
 
 	implications []*implication
-	stages       []annot.Stage // of all suspicions
+	qualifiers   map[string][]string // by the name of a place: the packages that stages write before it, or ""
 }
 
 // annotation is one annotation of the program: what the manifest and the layout
 // say of it, and what a second directive with the same NAME must agree with.
 type annotation struct {
 	Annotation
+	id      int            // its index in the list
 	first   token.Position // where it was seen first
 	meaning string
 
@@ -46,7 +48,7 @@ type actionOf struct {
 const maxAnnotations = 7000
 
 func newAnnotations() *annotations {
-	return &annotations{ids: map[string]int{}, ordinals: map[string]int{}, injected: map[token.Position]bool{}}
+	return &annotations{ids: map[string]int{}, ordinals: map[string]int{}, injected: map[token.Position]bool{}, qualifiers: map[string][]string{}}
 }
 
 // An origin is where a directive that asks for its ID comes from.
@@ -111,14 +113,15 @@ func (at origin) annotation(d *annot.Directive, v ijon.Verb) *annotation {
 }
 
 func (l *annotations) add(a *annotation) int {
-	l.list = append(l.list, a)
-	l.ids[a.Key] = len(l.list) - 1
-	return len(l.list) - 1
+	a.id, l.list = len(l.list), append(l.list, a)
+	l.ids[a.Key] = a.id
+	return a.id
 }
 
 // again adds a place to an annotation that is known.
 func (a *annotation) again(b *annotation, name string) *annot.Error {
 	if len(a.Pos) == 0 && b.Verb == ijon.VerbState { // so far an action named it
+		b.id = a.id
 		*a = *b
 		return nil
 	}
@@ -132,6 +135,11 @@ func (a *annotation) again(b *annotation, name string) *annot.Error {
 	if !slices.EqualFunc(a.values, b.values, func(x, y expr.Value) bool { return x.Kind == y.Kind && x.Type == y.Type }) {
 		return annot.ErrorAt(b.first, "convert the values, or use another name",
 			"%s is a stage, and has values of other types at %s", name, a.first)
+	}
+	for i, v := range b.values {
+		if v.Number != a.values[i].Number {
+			a.values[i].Number = types.Invalid
+		}
 	}
 	a.Pos, a.Code = append(a.Pos, b.Pos...), append(a.Code, b.Code...)
 	return nil

@@ -145,7 +145,10 @@ func (prog *program) plan(ctx context.Context) error {
 	errs = append(errs, prog.groups.Resolve(prog.Program, prog.annotations.placeNames())...)
 	errs = append(errs, prog.annotations.checkActions()...)
 	errs = append(errs, prog.checkImplications()...)
-	errs = append(errs, prog.planSuspicions()...)
+	errs = append(errs, prog.planSuspicions(ctx)...)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	errs = append(errs, prog.planWrites()...)
 	if n := len(prog.counters); n > ijon.MaxCounters {
 		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)
@@ -244,6 +247,9 @@ func newProgramWithSidecars(ctx context.Context, c *Config) (*program, error) {
 	}
 	err = prog.readSidecars()
 	for _, s := range prog.sidecars {
+		if s.Surplus != nil { // loading the packages would only delay the refusal
+			return nil, annot.Errors{s.Surplus}
+		}
 		c.stale.apply(s.Sidecar)
 	}
 	prog.faults = append(prog.faults, c.stale.warnings...)

@@ -30,8 +30,8 @@ func qualifies(qualifier string, p *packages.Package) bool {
 
 // IsStage reports whether some stage may name the annotation of a directive.
 func (at origin) IsStage(d *annot.Directive) bool {
-	names := func(s annot.Stage) bool { return s.Name == d.Name && qualifies(s.Package, at.pkg.Package.Package) }
-	return d.Verb.IsPlace() && slices.ContainsFunc(at.stages, names)
+	meansPackage := func(qualifier string) bool { return qualifies(qualifier, at.pkg.Package.Package) }
+	return d.Verb.IsPlace() && slices.ContainsFunc(at.qualifiers[d.Name], meansPackage)
 }
 
 // named returns the annotations that the user has written with a name.
@@ -58,7 +58,7 @@ func worldEvents() (names []string) {
 
 // placeOf returns the place that a stage names. It returns neither a place nor an error if only one package is known.
 func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, annot.Errors) {
-	found := prog.annotations.candidates(s, stage)
+	found := prog.suspicions.candidates(s, stage)
 	event := slices.Index(worldEvents(), stage.Name)
 	isEvent := event >= 0 && (stage.Package == "" || stage.Package == suspicion.WorldPackage)
 	switch {
@@ -80,7 +80,7 @@ func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, a
 			"%s names several places", stage.Name)}
 	}
 	a := found[0]
-	return &suspicion.Place{ID: ijon.ID(slices.Index(prog.annotations.list, a)), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
+	return &suspicion.Place{ID: ijon.ID(a.id), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
 }
 
 // lacksWorld reports whether this is the build of a harness that has no events of the world.
@@ -89,10 +89,8 @@ func (prog *program) lacksWorld() bool {
 }
 
 // candidates returns the annotations that a stage may mean. As in Go, a name of the file's own package hides others.
-func (l *annotations) candidates(s *stated, stage *annot.Stage) []*annotation {
-	found := slices.DeleteFunc(l.named(), func(a *annotation) bool {
-		return a.Name != stage.Name || !qualifies(stage.Package, a.pkg.Package.Package)
-	})
+func (all *suspicions) candidates(s *stated, stage *annot.Stage) []*annotation {
+	found := ordered.Filter(all.places[stage.Name], func(a *annotation) bool { return qualifies(stage.Package, a.pkg.Package.Package) })
 	prefer := func(is func(*annotation) bool) {
 		if slices.ContainsFunc(found, is) {
 			found = slices.DeleteFunc(found, func(a *annotation) bool { return !is(a) })
@@ -122,7 +120,10 @@ func spellings(found []*annotation, isEvent bool) (names []string) {
 
 // missingPlace returns the fault of a stage that names nothing in this build.
 func (prog *program) missingPlace(s *stated, stage *annot.Stage) *annot.Error {
-	prog.suspicions.missingPlaces = append(prog.suspicions.missingPlaces, stage)
+	isSame := func(old *annot.Stage) bool { return old.Name == stage.Name && old.Package == stage.Package }
+	if !slices.ContainsFunc(prog.suspicions.missingPlaces, isSame) {
+		prog.suspicions.missingPlaces = append(prog.suspicions.missingPlaces, stage)
+	}
 	names := prog.annotations.placeNames()
 	switch elsewhere := prog.beyond.withAny(isPlaceOf(stage)); {
 	case stage.Package != "" && slices.Contains(names, stage.Name) && len(elsewhere) == 0:
@@ -158,6 +159,9 @@ func namesFunction(name string, p *packages.Package, fn *ast.FuncDecl) bool {
 
 // follow returns the number of the function in a call of inside, and lets the function report its calls.
 func (prog *program) follow(name string, pos token.Position) (int, annot.Errors) {
+	if number, isKnown := prog.suspicions.functions[name]; isKnown {
+		return number, nil
+	}
 	var found []declaration
 	var all, qualified []string
 	prog.couple(slices.Concat(prog.pkgs, prog.tests)...)
@@ -173,7 +177,7 @@ func (prog *program) follow(name string, pos token.Position) (int, annot.Errors)
 	case len(found) == 0 && prog.Alone:
 		return 0, nil
 	case len(found) == 0:
-		prog.suspicions.missingFunctions = append(prog.suspicions.missingFunctions, name)
+		prog.suspicions.missingFunctions = ordered.Add(prog.suspicions.missingFunctions, name)
 		return 0, annot.Errors{annot.ErrorAt(pos, similarFunction(name, all)+"write F or (*T).M, and for a dependency pkg.F or pkg.(*T).M",
 			"no instrumented package has a function %s", name)}
 	case len(found) > 1:
@@ -189,6 +193,7 @@ func (prog *program) follow(name string, pos token.Position) (int, annot.Errors)
 		// It comes first, so that the annotations at the function's entry and exit are inside.
 		f.InsertFirst(entry, fmt.Sprintf("%s(%s); defer %s(%[2]s); ", f.pkg.Use("enter"), f.pkg.Int("function", number), f.pkg.Use("leave")))
 	}
+	prog.suspicions.functions[name] = number
 	return number, nil
 }
 

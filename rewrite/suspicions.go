@@ -2,6 +2,7 @@ package rewrite
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"go/token"
 	"go/types"
@@ -11,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // suspicions are the seqs of places of a program. They are compiled when all annotations have their IDs.
@@ -19,6 +21,10 @@ type suspicions struct {
 	compiled []ijon.Suspicion
 	written  map[string]bool // the names of all annotations, also of those that are left out or in error
 	followed []declaration   // the functions that conditions ask about, by number
+
+	// These keep the cost of a stage the same, however many there are.
+	places    map[string][]*annotation // the named annotations, by name
+	functions map[string]int           // the numbers of the followed functions, by how a condition writes them
 
 	// What the planned packages lack; see [beyond.withMissingStages].
 	missingPlaces    []*annot.Stage
@@ -51,7 +57,10 @@ func (prog *program) foreseeStages() {
 	prog.suspicions.written = map[string]bool{}
 	for _, d := range all {
 		if d.Suspicion != nil {
-			prog.annotations.stages = append(prog.annotations.stages, d.Suspicion.Stages...)
+			for _, stage := range d.Suspicion.Stages {
+				qualifiers := prog.annotations.qualifiers
+				qualifiers[stage.Name] = ordered.Add(qualifiers[stage.Name], stage.Package)
+			}
 		} else if d.Verb.IsPlace() {
 			prog.suspicions.written[d.Name] = true
 		}
@@ -65,11 +74,23 @@ func (prog *program) noteSuspicion(f *file, d, typed *annot.Placed) {
 	prog.suspicions.stated = append(prog.suspicions.stated, &stated{d.Directive, f.pkg, scope})
 }
 
-// planSuspicions compiles all suspicions.
-func (prog *program) planSuspicions() (errs annot.Errors) {
+// planSuspicions compiles all suspicions, or stops when the context ends.
+func (prog *program) planSuspicions(ctx context.Context) (errs annot.Errors) {
 	all := prog.suspicions.stated
-	for i, s := range all {
-		faults := errorsOf(prog.checkUnique(s, all[:i]))
+	if len(all) > ijon.MaxSuspicions {
+		return annot.Errors{annot.SurplusSuspicion(all[ijon.MaxSuspicions].Pos)}
+	}
+	prog.suspicions.places, prog.suspicions.functions = map[string][]*annotation{}, map[string]int{}
+	for _, a := range prog.annotations.named() {
+		prog.suspicions.places[a.Name] = append(prog.suspicions.places[a.Name], a)
+	}
+	namesakes := map[string][]*stated{}
+	for _, s := range all {
+		if ctx.Err() != nil {
+			break
+		}
+		faults := errorsOf(prog.checkUnique(s, namesakes[s.Name]))
+		namesakes[s.Name] = append(namesakes[s.Name], s)
 		if len(faults) == 0 {
 			faults = prog.planSuspicion(s)
 		}
@@ -79,10 +100,10 @@ func (prog *program) planSuspicions() (errs annot.Errors) {
 }
 
 // checkUnique reports a suspicion that has the name of an earlier one, unless no test binary has both.
-func (prog *program) checkUnique(s *stated, earlier []*stated) *annot.Error {
-	for _, old := range earlier {
+func (prog *program) checkUnique(s *stated, namesakes []*stated) *annot.Error {
+	for _, old := range namesakes {
 		areApart := !prog.cfg.Harness && s.ofHarness() && old.ofHarness() && !inOneFolder(s.Pos, old.Pos)
-		if old.Name == s.Name && !areApart {
+		if !areApart {
 			return annot.ErrorAt(s.NamePos, "use another name; goal TAG joins several",
 				"there is a seq %s already, at %s", s.Name, old.Pos)
 		}

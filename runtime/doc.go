@@ -62,7 +62,9 @@
 //
 // An instance is an object for which a group is sampled, such as a node. A group with transitions,
 // sequences or a cross of two instances remembers at most 256 instances. Beyond that it forgets an
-// instance that has not been sampled recently, and treats that instance as new if it returns.
+// instance that has not been sampled recently, and treats that instance as new if it returns. If
+// one of those items has a never bin, the group is a check. It then allocates room for more instances, and a run in
+// which it forgets one is not decided; see [Run.Unchecked].
 //
 // # Coverage without a worker
 //

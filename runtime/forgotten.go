@@ -4,15 +4,28 @@ package ijon
 
 import (
 	"fmt"
+	"math"
 	"strings"
 )
 
-// noteUnchecked is called when the group forgets an instance for the first time in a run. The
-// engine of a simulated cluster is another process, and cannot learn that from [Run.Forgotten].
+// mostInstances returns how many the group remembers at once.
+func (g *Group) mostInstances() int {
+	switch {
+	case !g.forbids:
+		return maxLive
+	case !on: // an ordinary test can only pass or fail, so its checks must not forget
+		return math.MaxInt32
+	case len(g.meetings) > 0:
+		return maxCrossed
+	}
+	return maxChecked
+}
+
+// noteUnchecked is called when the group forgets an instance for the first time in a run.
 func (g *Group) noteUnchecked() {
-	if g.forbids && world != nil && world.Unchecked != nil {
-		world.Unchecked(fmt.Sprintf("group %s: a machine has more than %d instances, and the never bins of those that it forgets "+
-			"are not checked (add an if clause that leaves out some)", g.spec.Name, maxLive))
+	if g.forbids {
+		leaveUnchecked(fmt.Sprintf("group %s: a process has more than %d instances, and the never bins of those that it forgets "+
+			"are not checked (add an if clause that leaves out some)", g.spec.Name, g.mostInstances()))
 	}
 }
 

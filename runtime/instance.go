@@ -9,7 +9,7 @@ func (g *Group) sampleInstance(by uint64, object any, events uint64, bins []int,
 		by, object = 0, nil
 	}
 	forgot, forgotInRun := g.live.forgot, g.live.forgotInRun
-	i := g.live.find(by, object)
+	i := g.live.find(by, object, g.mostInstances())
 	if c := coverage; c != nil && g.live.forgot && !forgot {
 		c.noteForgotten(g.instanced)
 	}

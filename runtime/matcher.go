@@ -3,16 +3,18 @@
 package ijon
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
 )
 
-// matcher has the attempts of all suspicions in the current run. Its memory is bounded by [MaxAttempts].
+// matcher has the attempts of all suspicions in the current run.
 var matcher matching
 
 type matching struct {
 	tracks      []*track
+	suspicions  []*Suspicion                // those of the tracks
 	uses        [worldPlaces + maxIDs][]use // by place; the later stages of a suspicion come first
 	hearsMisses [maxIDs]bool
 	followsCall bool   // some condition asks whether a goroutine is inside a function
@@ -25,6 +27,8 @@ type track struct {
 	index   int
 	counted bool // it has bins
 	steps   []step
+
+	hasDropped bool // an attempt in the run
 }
 
 // A step is a stage with the attempts that wait for it. The first stage always has one, which has kept nothing.
@@ -32,15 +36,9 @@ type step struct {
 	*Stage
 	bin      uint32 // counts its passages; the bins of its conditions follow
 	guard    int    // the number of parts in the clause if of its place
-	waiting  []attempt
+	waiting  attempts
 	nearest  uint64           // the least distance of a miss in the run, or 0
 	earliest [MaxStages]int32 // the moments of the first attempt that has passed in the run
-}
-
-type attempt struct {
-	kept    [MaxKept]uint64
-	moments [MaxStages]int32 // at which it has passed each stage so far
-	renewed int32            // the latest moment at which it, or one with the same values, has passed the previous stage
 }
 
 // A use is a stage that names a place, itself or in Unless.
@@ -72,15 +70,21 @@ func (r *registry) addSuspicion(s *Suspicion) {
 		t.steps[i].bin = uint32(item.First + len(item.Bins))
 		item.Bins = append(item.Bins, s.stageBins(i)...)
 	}
+	if err := r.room(len(item.Bins)); err != nil {
+		panic(fmt.Sprintf("ijon: injected seq %s: %v", s.Name, err))
+	}
 	r.add(item)
 }
 
 func (m *matching) add(s *Suspicion) *track {
 	t := &track{Suspicion: s, index: len(m.tracks), steps: make([]step, len(s.Stages))}
-	m.tracks = append(m.tracks, t)
+	m.tracks, m.suspicions = append(m.tracks, t), append(m.suspicions, s)
+	var dominance dominance
 	for i := len(s.Stages) - 1; i >= 0; i-- {
 		stage := &s.Stages[i]
-		t.steps[i] = step{Stage: stage, guard: len(guardOf(stage.Place))}
+		dominance = dominanceAt(stage, &dominance)
+		waiting := attempts{dominance: dominance, isCheck: s.Never, key: stageKeyOf(stage)}
+		t.steps[i] = step{Stage: stage, guard: len(guardOf(stage.Place)), waiting: waiting}
 		m.addUse(stage, use{t, i, isStage})
 		for k := range stage.Unless {
 			m.addUse(&stage.Unless[k], use{t, i, k})
@@ -89,17 +93,15 @@ func (m *matching) add(s *Suspicion) *track {
 			m.hearsMisses[stage.Place] = true
 		}
 	}
-	t.steps[0].waiting = make([]attempt, 1)
+	t.steps[0].waiting.first = make([]attempt, 1)
 	return t
 }
 
 func (m *matching) addUse(stage *Stage, u use) {
 	uses := &m.uses[worldPlaces+int(stage.Place)]
 	*uses = append(*uses, u)
-	m.followsCall = m.followsCall || slices.ContainsFunc(stage.Parts, func(p Part) bool { return asksInside(p.Term) })
+	m.followsCall = m.followsCall || slices.ContainsFunc(stage.Parts, func(p Part) bool { return p.has(TermInside) })
 }
-
-func asksInside(t Term) bool { return t.Op == TermInside || slices.ContainsFunc(t.Args, asksInside) }
 
 // awaits reports whether the passages of a place can change anything.
 func (m *matching) awaits(place ID) bool {
@@ -110,13 +112,10 @@ func (m *matching) awaits(place ID) bool {
 // Awaits reports whether some suspicion depends on a place. An engine need not report any other.
 func (Run) Awaits(place ID) bool { return matcher.awaits(place) }
 
-// Suspicions returns those of the program, and then those that [Run.Seek] has added.
-func (Run) Suspicions() (all []*Suspicion) {
+// Suspicions returns those of the program, and then those that [Run.Seek] has added. The caller must not change the list.
+func (Run) Suspicions() []*Suspicion {
 	Items() // loads them
-	for _, t := range matcher.tracks {
-		all = append(all, t.Suspicion)
-	}
-	return all
+	return slices.Clip(matcher.suspicions)
 }
 
 // Seek prepares a search for a goal. Each cover and reachable of that goal becomes a suspicion of one stage, unless it
@@ -146,7 +145,7 @@ func (Run) Match(p *Passage, advanced func(Advance)) (violation *Violation) {
 	for _, u := range matcher.uses[worldPlaces+int(p.Place)] {
 		s := &u.steps[u.stage]
 		switch {
-		case len(s.waiting) == 0:
+		case s.waiting.isEmpty():
 		case u.Never && !on && u.stage == len(u.steps)-1: // as for Agree, ordinary tests may have several clusters
 		case u.unless != isStage:
 			u.end(p)
@@ -181,17 +180,19 @@ func (u use) advance(p *Passage) (_ Advance, isNews bool) {
 	a := Advance{Suspicion: u.index, Stage: u.stage, Bin: s.bin}
 	conditions := len(s.Where) + s.guard + len(s.Parts)
 	held, least := -1, uint64(0) // of the attempt that gets furthest
-	for i := range s.waiting {
-		from := &s.waiting[i]
-		if u.isSameMoment(from, p) {
-			continue
-		}
-		n, margin := s.test(p, &from.kept, s.guard)
-		if n > held || n == held && margin < least {
-			held, least = n, margin
-		}
-		if margin == 0 {
-			a.Rank = max(a.Rank, u.pass(from, p))
+	for _, list := range s.waiting.offered(p) {
+		for i := range list {
+			from := &list[i]
+			if u.isSameMoment(from, p) {
+				continue
+			}
+			n, margin := s.test(p, &from.kept, s.guard)
+			if n > held || n == held && margin < least {
+				held, least = n, margin
+			}
+			if margin == 0 {
+				a.Rank = max(a.Rank, u.pass(from, p))
+			}
 		}
 	}
 	switch {
@@ -238,8 +239,7 @@ func (s *Stage) test(p *Passage, kept *[MaxKept]uint64, guard int) (held int, ma
 	return held + len(s.Parts), 0
 }
 
-// pass lets a copy of an attempt wait for the next stage, unless one with the same values does. It returns the rank of
-// the stage's max or min.
+// pass lets a copy of an attempt wait for the next stage. It returns the rank of the stage's max or min.
 func (u use) pass(from *attempt, p *Passage) (rank uint64) {
 	s := &u.steps[u.stage]
 	next := attempt{moments: from.moments, renewed: p.Moment}
@@ -251,33 +251,32 @@ func (u use) pass(from *attempt, p *Passage) (rank uint64) {
 		s.earliest = next.moments
 	}
 	if len(s.Score) > 0 {
-		rank = s.rank(s.Score[0].value(p, &from.kept))
+		rank = s.rank(p, from)
 	}
-	if u.stage == len(u.steps)-1 {
-		return rank
-	}
-	waiting := &u.steps[u.stage+1].waiting
-	for i := len(*waiting) - 1; i >= 0; i-- { // an equal one is most likely among the latest
-		if (*waiting)[i].kept == next.kept {
-			(*waiting)[i].renewed = p.Moment
-			return rank
-		}
-	}
-	if len(*waiting) < MaxAttempts {
-		*waiting = append(*waiting, next)
-	} else {
-		u.count(s.endedBin(len(s.Unless)))
+	if u.stage < len(u.steps)-1 && !u.steps[u.stage+1].waiting.add(&next) {
+		u.drop()
 	}
 	return rank
 }
 
-// rank orders a value of the stage's Score, and passes it to the annotation that keeps its record.
-func (s *step) rank(score uint64) uint64 {
-	a := &injected.Annotations[s.Record]
-	if a.Kind == KindInt {
-		score = ordInt(int64(score))
+// drop notes that an attempt has passed the stage, and has found no room to wait for the next.
+func (u use) drop() {
+	s := &u.steps[u.stage]
+	u.count(s.endedBin(len(s.Unless)))
+	if u.Never && on && !u.hasDropped {
+		leaveUnchecked(fmt.Sprintf("seq %s: too many attempts wait for stage %d, and further ones are not followed "+
+			"(let fewer pass with if, or end them with a stage with !)", u.Name, u.stage+2))
 	}
-	if a.Verb == VerbMin {
+	u.hasDropped = true
+}
+
+// rank orders the value of the stage's Score, and passes it to the annotation that keeps its record.
+func (s *step) rank(p *Passage, from *attempt) uint64 {
+	score, ok := s.Score[0].rank(p, &from.kept)
+	if !ok {
+		return 0
+	}
+	if injected.Annotations[s.Record].Verb == VerbMin {
 		score = ^score
 	}
 	if on {
@@ -297,18 +296,17 @@ func (u use) end(p *Passage) {
 		return
 	}
 	s := &u.steps[u.stage]
-	before := len(s.waiting)
-	for i := before - 1; i >= 0; i-- {
-		a := &s.waiting[i]
-		switch _, margin := s.Unless[u.unless].test(p, &a.kept, 0); {
-		case margin != 0:
-		case a.renewed == p.Moment: // an event does not end the attempt that it has brought here
-			a.moments[u.stage-1] = p.Moment
-		default:
-			s.waiting = slices.Delete(s.waiting, i, i+1)
+	ends := func(a *attempt) bool {
+		if _, margin := s.Unless[u.unless].test(p, &a.kept, 0); margin != 0 {
+			return false
 		}
+		if a.renewed == p.Moment { // an event does not end the attempt that it has brought here
+			a.moments[u.stage-1] = p.Moment
+			return false
+		}
+		return true
 	}
-	if len(s.waiting) < before {
+	if s.waiting.remove(ends) {
 		u.count(s.endedBin(u.unless))
 	}
 }
@@ -350,7 +348,10 @@ func (Run) Furthest(suspicion int) []int32 {
 }
 
 // EndAttempts ends the attempts of an earlier run. A test may make several runs without [Begin].
-func (Run) EndAttempts() { matcher.clear() }
+func (Run) EndAttempts() {
+	matcher.clear()
+	unchecked.Store(nil)
+}
 
 // clear ends all attempts.
 func (m *matching) clear() {
@@ -361,28 +362,26 @@ func (m *matching) clear() {
 	defer alone.Unlock()
 	m.calls = m.calls[:0]
 	for _, t := range m.tracks {
+		t.hasDropped = false
 		for i := range t.steps {
 			s := &t.steps[i]
 			s.nearest, s.earliest = 0, [MaxStages]int32{}
 			if i > 0 {
-				s.waiting = s.waiting[:0]
+				s.waiting.clear()
 			}
 		}
 	}
 }
 
-// save appends the calls, and the kept values of the attempts of each stage. Each list begins with its length.
+// save appends the number of the calls, the calls, and the attempts of each stage.
 func (m *matching) save(to []uint64) []uint64 {
 	to = append(to, uint64(len(m.calls)))
 	for _, c := range m.calls {
 		to = append(to, c.node, c.function)
 	}
 	for _, t := range m.tracks {
-		for _, s := range t.steps[1:] {
-			to = append(to, uint64(len(s.waiting)))
-			for _, a := range s.waiting {
-				to = append(to, a.kept[:]...)
-			}
+		for i := 1; i < len(t.steps); i++ {
+			to = t.steps[i].waiting.save(to)
 		}
 	}
 	return to
@@ -398,9 +397,7 @@ func (m *matching) load(from []uint64) {
 	}
 	for _, t := range m.tracks {
 		for i := 1; i < len(t.steps); i++ {
-			for range take(1)[0] {
-				t.steps[i].waiting = append(t.steps[i].waiting, attempt{kept: [MaxKept]uint64(take(MaxKept))})
-			}
+			from = t.steps[i].waiting.load(from)
 		}
 	}
 }

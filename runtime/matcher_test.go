@@ -122,7 +122,7 @@ func drawStage(r *rand.Rand, bound [variables]bool) writtenStage {
 // onlySuspicion replaces the suspicions of the matcher.
 func onlySuspicion(t *testing.T, s *Suspicion) *track {
 	forget := func() {
-		matcher.tracks = nil
+		matcher.tracks, matcher.suspicions = nil, nil
 		clear(matcher.uses[:worldPlaces])
 	}
 	forget()
@@ -185,7 +185,7 @@ func TestMatcherHasBoundedMemory(t *testing.T) {
 	for range MaxAttempts {
 		next()
 	}
-	if allocations := testing.AllocsPerRun(10*MaxAttempts, next); allocations > 0 || len(track.steps[1].waiting) != MaxAttempts {
-		t.Errorf("%d attempts wait, and a passage makes %v allocations", len(track.steps[1].waiting), allocations)
+	if allocations := testing.AllocsPerRun(10*MaxAttempts, next); allocations > 0 || len(track.steps[1].waiting.first) != MaxAttempts {
+		t.Errorf("%d attempts wait, and a passage makes %v allocations", len(track.steps[1].waiting.first), allocations)
 	}
 }

@@ -35,6 +35,7 @@ func clearFeedback() {
 		p.clear()
 	}
 	program.forget()
+	unchecked.Store(nil)
 	clearContext()
 	clearOperands()
 }

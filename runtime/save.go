@@ -97,6 +97,8 @@ type Saved struct {
 	maps     [len(maps)][]uint64
 	memory   [len(memory)][]uint64
 	groups   []savedLive
+
+	unchecked *string
 }
 
 // savedLive is the instances of a group.
@@ -144,7 +146,7 @@ func (s *Saved) save() {
 	for i, p := range memory {
 		s.memory[i] = p.save(s.memory[i][:0])
 	}
-	s.groups = program.saveLive(s.groups)
+	s.groups, s.unchecked = program.saveLive(s.groups), unchecked.Load()
 	draw.BeginAside() // Save may range over maps
 	s.system = snapshots.system.Save(s.system)
 	draw.EndAside()
@@ -168,6 +170,7 @@ func (s *Saved) restore() {
 		p.load(s.memory[i])
 	}
 	program.restoreLive(s.groups, snapshots.moved)
+	unchecked.Store(s.unchecked)
 }
 
 // saveLive copies the instances of all groups to the memory of old.
@@ -218,8 +221,7 @@ func (l *live) restore(s *savedLive, moved []move) {
 		if s.object[i] != nil {
 			l.move(i, moved)
 		}
-		h := headOf(l.key[i])
-		l.next[i], l.head[h] = l.head[h], int16(i+1)
+		l.link(i)
 	}
 }
 

@@ -25,21 +25,30 @@ type Suspicion struct {
 	Stages   []Stage
 }
 
-// The limits of a suspicion.
+// The limits of suspicions.
 const (
-	MaxStages   = 12
-	MaxValues   = 4    // of a place
-	MaxKept     = 8    // values and nodes that an attempt keeps at one time
-	MaxAttempts = 1024 // that wait for one stage with different kept values; further ones are dropped
+	MaxSuspicions = 7000                   // of a program
+	MaxFollowed   = MaxSuspicions + maxIDs // of [Run.Suspicions], which also has annotations
+
+	MaxStages = 12
+	MaxValues = 4 // of a place
+	MaxKept   = 8 // values and nodes that an attempt keeps at one time
+
+	// MaxAttempts wait for one stage, if none makes another needless. Later ones are dropped, unless the suspicion is a
+	// check. That has room for MaxFurtherAttempts, of which MaxAttempts may agree in the values that the stage demands.
+	// A run in which a check drops an attempt is not decided.
+	MaxAttempts        = 1024
+	MaxFurtherAttempts = 1 << 16
 )
 
 // A Stage is a place with conditions. Those are evaluated in this order until one is false: Where, the parts of the
 // annotation's own clause if, and Parts.
 type Stage struct {
-	Text  string // as written
-	Place ID     // an annotation, or an event such as PlaceStart
-	Where []Part // about the node
-	Parts []Part // about the values
+	Text  string     // as written
+	Place ID         // an annotation, or an event such as PlaceStart
+	Types []TermType // of the values of the place, as far as the stage has arguments
+	Where []Part     // about the node
+	Parts []Part     // about the values
 	// Keep has what later stages need. Their terms of the kind TermKept are indexes of this list.
 	Keep []Term
 	// Unless has the places that end an attempt while it waits for this stage. They keep nothing, and have no Score.
@@ -56,6 +65,12 @@ func (s *Stage) MayBeOn(node string) bool { return !demandsOther(s.Where, TermNo
 
 // MayBeOf reports whether a stage at a request or an answer does not demand another operation by its name.
 func (s *Stage) MayBeOf(operation string) bool { return !demandsOther(s.Parts, TermValue, operation) }
+
+// Admits reports whether a passage meets the conditions of a stage that needs no kept values, as a first stage does.
+func (s *Stage) Admits(p *Passage) bool {
+	_, margin := s.test(p, new([MaxKept]uint64), 0)
+	return margin == 0
+}
 
 // demandsOther reports whether a condition demands that the node or the first value of a passage is another text.
 func demandsOther(conditions []Part, operand TermOp, text string) bool {

@@ -6,6 +6,7 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -25,7 +26,30 @@ type Value struct {
 	Kind Kind   // a byte slice counts as a String
 	Type string // of the kind Other, whose hash depends on the type
 
+	// Number is the type of a number; see [NumberOf]. It is Invalid if the value has several types in the program.
+	Number types.BasicKind
+
 	IsInterface bool // the hash of its dynamic value may leave out what differs
+}
+
+// NumberOf returns the type of a fixed size in which an integer or a float computes, such as Int64 for a
+// time.Duration. It returns Invalid for any other type, and for a type parameter.
+func NumberOf(t types.Type) types.BasicKind {
+	basic, ok := types.Default(t).Underlying().(*types.Basic)
+	if !ok || basic.Info()&(types.IsInteger|types.IsFloat) == 0 {
+		return types.Invalid
+	}
+	switch kind, isNarrow := basic.Kind(), strconv.IntSize == 32; {
+	case kind == types.Int && isNarrow:
+		return types.Int32
+	case kind == types.Int:
+		return types.Int64
+	case kind != types.Uint && kind != types.Uintptr:
+		return kind
+	case isNarrow:
+		return types.Uint32
+	}
+	return types.Uint64
 }
 
 // Bits returns what stands for a constant in a passage, unless it is no integer of 64 bits, bool or string.
@@ -80,9 +104,7 @@ func (c *caller) passing(d *annot.Directive, args []Operand) string {
 // checkCarried checks the values of a cover, which only a stage evaluates.
 func (c *caller) checkCarried(values []Operand) {
 	for _, x := range values {
-		if x.Kind == Float {
-			c.Fail(x.Expr, token.NoPos, "convert it to an integer, in a suitable unit", "a cover cannot carry %s", c.Describe(x))
-		} else if why, hint := c.unhashable(x); why != "" && x.Kind == Other {
+		if why, hint := c.unhashable(x); why != "" && x.Kind == Other {
 			c.Fail(x.Expr, token.NoPos, hint, "%s %s", c.Describe(x), why)
 		}
 	}
@@ -93,8 +115,17 @@ func (c *caller) checkCarried(values []Operand) {
 
 // value notes a value of a stage, and returns the expression for its 64 bits.
 func (c *caller) value(x Operand) string {
-	v := Value{Text: x.Text, Kind: x.Kind}
+	v := Value{Text: x.Text, Kind: x.Kind, Number: NumberOf(x.Type)}
 	switch x.Kind {
+	case Int:
+		if x.Value == nil {
+			break
+		}
+		if _, fits := Bits(x.Value); !fits {
+			c.Fail(x.Expr, token.NoPos, "write one that does", "the constant %s does not fit in 64 bits", x.Text)
+		} else if _, isInt64 := constant.Int64Val(constant.ToInt(x.Value)); !isInt64 { // an untyped one, such as math.MaxUint64
+			v.Kind, v.Number = Uint, types.Uint64
+		}
 	case Bytes:
 		v.Kind = String
 	case Other:
@@ -103,8 +134,8 @@ func (c *caller) value(x Operand) string {
 	}
 	c.values = append(c.values, v)
 	switch {
-	case v.Kind == Float: // no stage may name it
-		return "0"
+	case v.Kind == Float:
+		return c.Invoke("float", c.Convert(x, Float))
 	case v.Kind == Other:
 		return c.Invoke("hasha", c.Package.Use("hash"), x.Text)
 	case x.Value != nil: // the conversion of a negative constant would not compile

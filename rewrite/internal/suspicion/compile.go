@@ -87,6 +87,9 @@ func (c *compiler) compileStage() ijon.Stage {
 	for i := range c.stage.Args {
 		s.Parts = append(s.Parts, c.argument(i)...)
 	}
+	for i, v := range ordered.Head(c.place.Values, len(c.stage.Args)) {
+		s.Types = append(s.Types, valueOperand(v, i).term.Type)
+	}
 	if cond := c.stage.If; cond != nil {
 		for _, part := range cond.Conjuncts() {
 			s.Parts = append(s.Parts, ijon.Part{Text: expr.PartText(cond, part), Term: c.condition(cond, part).term})
@@ -108,7 +111,7 @@ func (c *compiler) where(e *annot.Expr) []ijon.Part {
 		return parts
 	}
 	x := c.node(e, e.Node)
-	parts := []ijon.Part{{Text: "on " + e.Text, Term: apply(ijon.TermEqual, passingNode, x)}}
+	parts := []ijon.Part{{Text: "on " + e.Text, Term: truth(apply(ijon.TermEqual, passingNode, x)).term}}
 	if x.constant == nil || slices.ContainsFunc(c.quoted, func(q operand) bool { return q.term.N == x.term.N }) {
 		return parts
 	}
@@ -134,12 +137,12 @@ func differs(nodes []operand) []ijon.Part {
 	if len(nodes) == 0 {
 		return nil
 	}
-	all, texts := apply(ijon.TermDiffers, passingNode, nodes[0]), []string{nodes[0].text}
+	all, texts := truth(apply(ijon.TermDiffers, passingNode, nodes[0])), []string{nodes[0].text}
 	for _, n := range nodes[1:] {
-		all = ijon.Term{Op: ijon.TermAnd, Args: []ijon.Term{all, apply(ijon.TermDiffers, passingNode, n)}}
+		all = truth(apply(ijon.TermAnd, all, truth(apply(ijon.TermDiffers, passingNode, n))))
 		texts = append(texts, n.text)
 	}
-	return []ijon.Part{{Text: "on a node other than " + strings.Join(texts, " and "), Term: all}}
+	return []ijon.Part{{Text: "on a node other than " + strings.Join(texts, " and "), Term: all.term}}
 }
 
 // argument binds the argument at an index, or returns the condition that it is.
@@ -167,13 +170,12 @@ func (c *compiler) value(i int) operand {
 		return c.failAt(pos, "write a cover with those that matter", "a stage sees at most %d values", ijon.MaxValues)
 	case i == len(values):
 		return c.failAt(pos, c.valuesHint(), "too many arguments: %s has %s", c.place.Name, plural.Of(len(values), "value"))
-	case values[i].Kind == expr.Float:
-		return c.failAt(pos, "write _, or a cover that converts it to an integer", "a stage cannot compare the float %s", values[i].Text)
+	case values[i].Kind == expr.Float && values[i].Number == types.Invalid:
+		return c.failAt(pos, "write _, or a cover that converts it to one type", "a stage cannot compare %s, which has several types in the program", values[i].Text)
 	case values[i].IsInterface:
 		return c.failAt(pos, "write _, or a cover with an integer, a string or a bool such as err != nil", "a stage cannot compare the interface %s", values[i].Text)
 	}
-	v := values[i]
-	return operand{term: ijon.Term{Op: ijon.TermValue, N: uint64(i)}, class: classes[v.Kind], typ: v.Type, text: v.Text}
+	return valueOperand(values[i], i)
 }
 
 func (c *compiler) valuesHint() string {
@@ -195,13 +197,15 @@ func (c *compiler) score(s *ijon.Stage) {
 	x := c.operand(c.stage.Score, c.stage.Score.Node)
 	switch {
 	case x.class == invalid:
-	case !x.class.isInteger():
-		c.failAt(c.stage.Score.Pos, "name a quantity that builds up", "%s needs an integer, and %s", c.stage.Extreme, x.describe())
+	case !x.class.isNumber():
+		c.failAt(c.stage.Score.Pos, "name a quantity that builds up", "%s needs a number, and %s", c.stage.Extreme, x.describe())
 	case x.constant != nil:
 		c.failAt(c.stage.Score.Pos, "name a value of a stage", "%s of the constant %s makes no progress", c.stage.Extreme, x.text)
 	default:
 		kind := ijon.KindUint
-		if x.class == signed {
+		if x.class == float {
+			kind = ijon.KindFloat
+		} else if x.term.Type.IsSigned() {
 			kind = ijon.KindInt
 		}
 		id, errs := c.Record(c.stage, len(c.stages)+1, kind)
@@ -233,7 +237,7 @@ func (c *compiler) use(n *name) operand {
 	x := n.operand
 	if n.stage != c.stage {
 		n.lastUse = len(c.stages)
-		x.term = ijon.Term{Op: ijon.TermKept, N: uint64(slices.Index(c.names, n))}
+		x.term = ijon.Term{Op: ijon.TermKept, Type: n.term.Type, N: uint64(slices.Index(c.names, n))}
 	}
 	return x
 }
@@ -264,7 +268,7 @@ func (c *compiler) keep(written []*annot.Stage) {
 			}
 			term := n.term
 			if n.bound < i {
-				term = ijon.Term{Op: ijon.TermKept, N: uint64(k)}
+				term = ijon.Term{Op: ijon.TermKept, Type: term.Type, N: uint64(k)}
 			}
 			after, s.Keep = append(after, n), append(s.Keep, term)
 		}

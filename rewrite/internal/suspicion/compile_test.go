@@ -28,7 +28,7 @@ func TestCompile(t *testing.T) {
 		{"p(a, b) ~> p(a) ~> !p(_, b) on m ~> start ~> start", []string{
 			"keep v0 v1",
 			"u == a: (v0 == k0); keep k1",
-			"unless [i == b: (v1 s== k0)]",
+			"unless [i == b: (v1 == k0)]",
 			"",
 		}},
 		{`p on n ~> p on m ~> p on "a" ~> p on l`, []string{
@@ -39,11 +39,11 @@ func TestCompile(t *testing.T) {
 		}},
 		{"p(_, _, to) ~> start on to", []string{"keep v2", "on to: (node == k0)"}},
 		{`p(Limit, -1, "a") ~> p(lib.Limit<<1 + 7/2)`, []string{
-			`u == Limit: (v0 == 3); i == -1: (v1 s== -1); s == "a": (v2 == "a")`,
+			`u == Limit: (v0 == 3); i == -1: (v1 == -1); s == "a": (v2 == "a")`,
 			"u == lib.Limit<<1 + 7/2: (v0 == 9)",
 		}},
 		{"p(u, i) if u > 1 && (i >= -u || !(u%2 == 0)) max u - i", []string{
-			"u > 1: (1 < v0); (i >= -u || !(u%2 == 0)): (((0 s- v0) s<= v1) || !((v0 % 2) == 0)); score (v0 s- v1) as 101",
+			"u > 1: (1 < v0); (i >= -u || !(u%2 == 0)): (((0 - v0) <= v1) || !((v0 % 2) == 0)); score (v0 exact- v1) as 101",
 		}},
 		{"p(u) on n min u ~> start if inside(F) && !inside(F, n)", []string{
 			"score v0 as 100; keep node",
@@ -71,7 +71,9 @@ func compile(t *testing.T, stages string) []ijon.Stage {
 	lib.Scope().Insert(types.NewConst(token.NoPos, lib, "Limit", types.Typ[types.UntypedInt], constant.MakeInt64(3)))
 	places := map[string]Place{
 		"start": World[0],
-		"p":     {Name: "p", Package: lib, Values: []expr.Value{{Text: "u", Kind: expr.Uint}, {Text: "i", Kind: expr.Int}, {Text: "s", Kind: expr.String}}},
+		"p": {Name: "p", Package: lib, Values: []expr.Value{
+			{Text: "u", Kind: expr.Uint, Number: types.Uint64}, {Text: "i", Kind: expr.Int, Number: types.Int64}, {Text: "s", Kind: expr.String},
+		}},
 	}
 	in := Context{
 		Function: func(string, token.Position) (int, annot.Errors) { return 5, nil },
@@ -116,7 +118,7 @@ var operators = map[ijon.TermOp]string{
 	ijon.TermEqual: "==", ijon.TermDiffers: "!=", ijon.TermLess: "<", ijon.TermAtMost: "<=",
 }
 
-// showTerm writes v0 for a value of the passage, k0 for a kept one, and s before a signed operator.
+// showTerm writes v0 for a value of the passage, k0 for a kept one, and exact before an operator that does not wrap around.
 func showTerm(t ijon.Term) string {
 	switch t.Op {
 	case ijon.TermConst:
@@ -136,8 +138,8 @@ func showTerm(t ijon.Term) string {
 		return "!" + showTerm(t.Args[0])
 	}
 	op := operators[t.Op]
-	if t.Signed {
-		op = "s" + op
+	if t.Type == ijon.TypeExact {
+		op = "exact" + op
 	}
 	return fmt.Sprintf("(%s %s %s)", showTerm(t.Args[0]), op, showTerm(t.Args[1]))
 }

@@ -8,6 +8,7 @@
 //
 // The caller finds the annotations and functions that the seq names, because only it knows the whole program.
 //
-// Integers of all types can be compared with each other. They have 64 bits, and an operation is signed if one of its
-// operands is. Strings and other values are hashes, so they can only be equal or differ.
+// Numbers are computed as in Go, in the types that they have at their places. Go refuses integers of different types, but
+// the places of a seq often have such, so they are compared and computed exactly. Strings and other values are hashes,
+// so they can only be equal or differ.
 package suspicion

@@ -15,37 +15,64 @@ import (
 type class int
 
 const (
-	invalid  class = iota // an error has been reported
-	signed                // an integer
-	unsigned              // an integer; constants that are not negative have this class
+	invalid class = iota // an error has been reported
+	integer
+	float
 	boolean
 	text
 	hash // of any other value
 	node
 )
 
-var classes = map[expr.Kind]class{expr.Int: signed, expr.Uint: unsigned, expr.Bool: boolean, expr.String: text, expr.Other: hash}
-
-func (c class) isInteger() bool { return c == signed || c == unsigned }
+func (c class) isNumber() bool { return c == integer || c == float }
 
 // An operand is a compiled expression.
 type operand struct {
 	term     ijon.Term
 	class    class
+	number   numberType     // of an integer or a float
 	typ      string         // of a hash
 	constant constant.Value // or nil
 	text     string         // as written
 }
 
+// valueOperand returns the operand of the value of a place at an index.
+func valueOperand(v expr.Value, index int) operand {
+	term := ijon.Term{Op: ijon.TermValue, N: uint64(index)}
+	x := operand{term: term, class: hash, typ: v.Type}
+	switch {
+	case v.Number != types.Invalid:
+		x = number(v.Number, term)
+	case v.Kind == expr.Int:
+		x = number(types.Int64, term)
+		x.number.varies = true
+	case v.Kind == expr.Uint:
+		x = number(types.Uint64, term)
+		x.number.varies = true
+	case v.Kind == expr.Bool:
+		x = truth(term)
+	case v.Kind == expr.String:
+		x.class = text
+	}
+	x.text = v.Text
+	return x
+}
+
+// truth returns the operand of a term that is a bool.
+func truth(term ijon.Term) operand {
+	term.Type = ijon.TypeBool
+	return operand{term: term, class: boolean}
+}
+
 // describe says what an operand is: "term is an integer".
 func (x operand) describe() string {
-	nouns := map[class]string{signed: "an integer", unsigned: "an integer", boolean: "a bool", text: "a string", node: "a node", hash: "of type " + x.typ}
+	nouns := map[class]string{integer: "an integer", float: "a float", boolean: "a bool", text: "a string", node: "a node", hash: "of type " + x.typ}
 	return x.text + " is " + nouns[x.class]
 }
 
-// apply returns the term of an operation with two operands.
+// apply returns the term of an operation with two operands. Its type is yet to be set.
 func apply(op ijon.TermOp, x, y operand) ijon.Term {
-	return ijon.Term{Op: op, Signed: x.class == signed || y.class == signed, Args: []ijon.Term{x.term, y.term}}
+	return ijon.Term{Op: op, Args: []ijon.Term{x.term, y.term}}
 }
 
 // operand compiles a part of e that has to be a value.
@@ -75,20 +102,11 @@ func (c *compiler) condition(e *annot.Expr, n ast.Expr) operand {
 	return x
 }
 
-// integer compiles a part of e that has to be an integer.
-func (c *compiler) integer(e *annot.Expr, n ast.Expr, op token.Token) operand {
-	x := c.operand(e, n)
-	if x.class != invalid && !x.class.isInteger() {
-		return c.failAt(e.Position(n.Pos()), "other values have only == and !=", "%s needs integers, and %s", op, x.describe())
-	}
-	return x
-}
-
 func (c *compiler) expression(e *annot.Expr, n ast.Expr) (x operand) {
 	pos := e.Position(n.Pos())
 	switch n := ast.Unparen(n).(type) {
 	case *ast.BasicLit:
-		x = c.literal(pos, constant.MakeFromLiteral(n.Value, n.Kind, 0))
+		x = c.literal(pos, types.Typ[literalTypes[n.Kind]], constant.MakeFromLiteral(n.Value, n.Kind, 0))
 	case *ast.Ident:
 		x = c.identifier(pos, n.Name)
 	case *ast.SelectorExpr:
@@ -107,26 +125,35 @@ func (c *compiler) expression(e *annot.Expr, n ast.Expr) (x operand) {
 }
 
 func (c *compiler) unsupported(e *annot.Expr, n ast.Expr) operand {
-	const hint = "it has names, constants, comparisons, + - * / % && || ! and inside(FUNC); compute anything else in the annotation"
+	const hint = "it has names, constants, operators, conversions such as int64(X), and inside(FUNC); compute anything else in the annotation"
 	return c.failAt(e.Position(n.Pos()), hint, "a stage cannot evaluate %s", e.Part(n))
 }
 
-func (c *compiler) literal(pos token.Position, v constant.Value) operand {
-	bits, ok := expr.Bits(v)
-	x := operand{term: ijon.Term{Op: ijon.TermConst, N: bits}, constant: v}
-	switch {
-	case !ok:
-		return c.failAt(pos, "a stage compares integers, bools and strings", "the constant %s is no integer of 64 bits", v)
-	case v.Kind() == constant.Bool:
-		x.class = boolean
-	case v.Kind() == constant.String:
-		x.class = text
-	case constant.Sign(v) < 0:
-		x.class, x.constant = signed, constant.ToInt(v)
-	default:
-		x.class, x.constant = unsigned, constant.ToInt(v)
+var literalTypes = map[token.Token]types.BasicKind{
+	token.INT: types.UntypedInt, token.CHAR: types.UntypedRune, token.FLOAT: types.UntypedFloat,
+	token.IMAG: types.UntypedComplex, token.STRING: types.UntypedString,
+}
+
+// literal returns the operand of a constant.
+func (c *compiler) literal(pos token.Position, t types.Type, v constant.Value) operand {
+	switch v.Kind() {
+	case constant.Bool, constant.String:
+		bits, _ := expr.Bits(v)
+		x := operand{term: ijon.Term{Op: ijon.TermConst, N: bits}, class: text}
+		if v.Kind() == constant.Bool {
+			x = truth(x.term)
+		}
+		x.constant = v
+		return x
+	case constant.Int, constant.Float:
+		if basic, ok := t.(*types.Basic); ok && basic.Info()&types.IsUntyped != 0 && basic.Info()&types.IsComplex == 0 {
+			return numberConstant(basic.Kind(), v)
+		}
+		if basic := expr.NumberOf(t); basic != types.Invalid {
+			return numberConstant(basic, v)
+		}
 	}
-	return x
+	return c.failAt(pos, "a stage compares integers, floats, bools and strings", "a stage cannot use the constant %s", v)
 }
 
 func (c *compiler) identifier(pos token.Position, id string) operand {
@@ -137,7 +164,7 @@ func (c *compiler) identifier(pos token.Position, id string) operand {
 		return c.use(n)
 	}
 	if k := c.constant(id, append([]Place{*c.place}, c.Places...)...); k != nil {
-		return c.literal(pos, k.Val())
+		return c.literal(pos, k.Type(), k.Val())
 	}
 	if id == "nil" {
 		return c.failAt(pos, "let the annotation have a bool, such as p != nil", "a stage cannot compare with nil")
@@ -147,7 +174,7 @@ func (c *compiler) identifier(pos token.Position, id string) operand {
 
 func (c *compiler) selector(pos token.Position, n *ast.SelectorExpr) operand {
 	if k := c.qualified(types.ExprString(n.X), n.Sel.Name); k != nil {
-		return c.literal(pos, k.Val())
+		return c.literal(pos, k.Type(), k.Val())
 	}
 	return c.failAt(pos, "make it a value of the annotation: a stage sees no variables, no fields, and only the packages that its places import",
 		"%s is no constant that the seq can see", types.ExprString(n))
@@ -157,22 +184,19 @@ func (c *compiler) unary(e *annot.Expr, n *ast.UnaryExpr) operand {
 	switch n.Op {
 	case token.NOT:
 		x := c.condition(e, n.X)
-		return operand{term: ijon.Term{Op: ijon.TermNot, Args: []ijon.Term{x.term}}, class: x.class}
-	case token.SUB:
-		x := c.integer(e, n.X, n.Op)
-		switch {
-		case x.class == invalid:
+		if x.class == invalid {
 			return x
-		case x.constant != nil:
-			return c.literal(e.Position(n.Pos()), constant.UnaryOp(n.Op, x.constant, 0))
 		}
-		return operand{term: apply(ijon.TermSub, operand{class: signed}, x), class: signed}
+		return truth(ijon.Term{Op: ijon.TermNot, Args: []ijon.Term{x.term}})
+	case token.ADD, token.SUB, token.XOR:
+		return c.signed(e, n)
 	}
 	return c.unsupported(e, n)
 }
 
 var operations = map[token.Token]ijon.TermOp{
 	token.LAND: ijon.TermAnd, token.LOR: ijon.TermOr,
+	token.AND: ijon.TermAnd, token.OR: ijon.TermOr, token.XOR: ijon.TermXor, token.SHL: ijon.TermShiftLeft, token.SHR: ijon.TermShiftRight,
 	token.ADD: ijon.TermAdd, token.SUB: ijon.TermSub, token.MUL: ijon.TermMul, token.QUO: ijon.TermQuo, token.REM: ijon.TermRem,
 	token.EQL: ijon.TermEqual, token.NEQ: ijon.TermDiffers,
 	token.LSS: ijon.TermLess, token.LEQ: ijon.TermAtMost,
@@ -182,65 +206,44 @@ var operations = map[token.Token]ijon.TermOp{
 func (c *compiler) binary(e *annot.Expr, n *ast.BinaryExpr) operand {
 	switch pos := e.Position(n.OpPos); n.Op {
 	case token.LAND, token.LOR:
-		return operand{term: apply(operations[n.Op], c.condition(e, n.X), c.condition(e, n.Y)), class: boolean}
+		return truth(apply(operations[n.Op], c.condition(e, n.X), c.condition(e, n.Y)))
 	case token.EQL, token.NEQ:
 		return c.compare(pos, n.Op, c.operand(e, n.X), c.operand(e, n.Y))
 	case token.LSS, token.LEQ, token.GTR, token.GEQ:
-		return c.compare(pos, n.Op, c.integer(e, n.X, n.Op), c.integer(e, n.Y, n.Op))
+		return c.compare(pos, n.Op, c.numeric(e, n.X, n.Op.String()), c.numeric(e, n.Y, n.Op.String()))
 	}
 	return c.arithmetic(e, n)
 }
 
 func (c *compiler) compare(pos token.Position, op token.Token, x, y operand) operand {
-	isNegativeFor := func(x, y operand) bool {
-		return x.constant != nil && x.class == signed && y.constant == nil && y.class == unsigned
-	}
-	switch areIntegers := x.class.isInteger() && y.class.isInteger(); {
+	switch areNumbers := x.class.isNumber() && y.class.isNumber(); {
 	case x.class == invalid || y.class == invalid:
-		return operand{class: invalid}
-	case !areIntegers && (x.class != y.class || x.typ != y.typ):
+	case !areNumbers && (x.class != y.class || x.typ != y.typ):
 		return c.failAt(pos, "compare values of one type", "%s, and %s", x.describe(), y.describe())
-	case isNegativeFor(x, y) || isNegativeFor(y, x):
-		return c.failAt(pos, "convert the value in its annotation", "%s %s %s compares an unsigned value with a negative one", x.text, op, y.text)
-	case op == token.GTR || op == token.GEQ:
+	case !areNumbers:
+	case x.constant != nil && y.constant != nil:
+		return c.foldBinary(operation{op, pos, x.text + " " + op.String() + " " + y.text}, x, y)
+	case x.constant != nil && x.class == integer && y.class == integer: // out of range, it would decide the result alone
+		x = c.adapt(pos, x, y)
+	case y.constant != nil && x.class == integer && y.class == integer:
+		y = c.adapt(pos, y, x)
+	default:
+		x, y = c.match(pos, x, y)
+	}
+	if x.class == invalid || y.class == invalid {
+		return operand{class: invalid}
+	}
+	if op == token.GTR || op == token.GEQ {
 		x, y = y, x
 	}
-	return operand{term: apply(operations[op], x, y), class: boolean}
+	return truth(apply(operations[op], x, y))
 }
 
-func (c *compiler) arithmetic(e *annot.Expr, n *ast.BinaryExpr) operand {
-	x, y := c.integer(e, n.X, n.Op), c.integer(e, n.Y, n.Op)
-	op, isKnown := operations[n.Op]
-	switch {
-	case x.class == invalid || y.class == invalid:
-		return operand{class: invalid}
-	case (n.Op == token.QUO || n.Op == token.REM) && (y.constant == nil || y.term.N == 0):
-		return c.failAt(e.Position(n.Y.Pos()), "divide by a constant other than 0, or multiply the other side", "%s may be a division by zero", e.Part(n))
-	case x.constant != nil && y.constant != nil:
-		return c.literal(e.Position(n.Pos()), fold(n.Op, x, y))
-	case !isKnown:
-		return c.unsupported(e, n)
-	}
-	result := operand{term: apply(op, x, y), class: unsigned}
-	if result.term.Signed {
-		result.class = signed
-	}
-	return result
-}
-
-// fold computes with two integer constants.
-func fold(op token.Token, x, y operand) constant.Value {
-	switch op {
-	case token.SHL, token.SHR:
-		return constant.Shift(x.constant, op, uint(min(y.term.N, 64))) // a longer shift does not fit either
-	case token.QUO:
-		op = token.QUO_ASSIGN // package constant then divides as integers do
-	}
-	return constant.BinaryOp(x.constant, op, y.constant)
-}
-
-// call compiles inside(FUNC) and inside(FUNC, NODE).
+// call compiles a conversion, inside(FUNC) and inside(FUNC, NODE).
 func (c *compiler) call(e *annot.Expr, n *ast.CallExpr) operand {
+	if to := convertsTo(e, n); to != types.Invalid {
+		return c.conversion(e, n, to)
+	}
 	if e.Part(n.Fun) != "inside" {
 		return c.unsupported(e, n)
 	}
@@ -252,7 +255,7 @@ func (c *compiler) call(e *annot.Expr, n *ast.CallExpr) operand {
 	default:
 		return c.failAt(e.Position(n.Pos()), "write inside(FUNC) or inside(FUNC, NODE)", "inside takes a function, and perhaps a node")
 	}
-	number, errs := c.Function(e.Part(n.Args[0]), e.Position(n.Args[0].Pos()))
+	function, errs := c.Function(e.Part(n.Args[0]), e.Position(n.Args[0].Pos()))
 	c.errs = append(c.errs, errs...)
-	return operand{term: ijon.Term{Op: ijon.TermInside, N: uint64(number), Args: []ijon.Term{on.term}}, class: boolean}
+	return truth(ijon.Term{Op: ijon.TermInside, N: uint64(function), Args: []ijon.Term{on.term}})
 }

@@ -18,7 +18,7 @@ type Place struct {
 // WorldPackage qualifies an event of the world, as in world.start.
 const WorldPackage = "world"
 
-var requestValues = []expr.Value{{Text: "the operation", Kind: expr.String}, {Text: "the number", Kind: expr.Int}}
+var requestValues = []expr.Value{{Text: "the operation", Kind: expr.String}, {Text: "the number", Kind: expr.Int, Number: types.Int64}}
 
 // World has the events of the world.
 var World = []Place{

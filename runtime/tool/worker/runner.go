@@ -203,6 +203,9 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
+	if why := (ijon.Run{}).Unchecked(); why != "" && r.nodes == nil && !failed && !r.exit.panicked { // nodes report that themselves
+		r.outcome.Workloads = &wire.Workloads{Undecided: 1, Why: why}
+	}
 	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:

@@ -5,10 +5,7 @@ package control
 import ijon "github.com/ijongo/ijongo/runtime"
 
 // Suspicions is a set of indexes of [ijon.Run.Suspicions]. It has a bit for each.
-type Suspicions [(mostSuspicions + 63) / 64]uint64
-
-// mostSuspicions leaves room for the suspicions of a program, and for the covers that [ijon.Run.Seek] adds to them.
-const mostSuspicions = 1 << 14
+type Suspicions [(ijon.MaxFollowed + 63) / 64]uint64
 
 // Add adds an index to the set.
 func (s *Suspicions) Add(index int) { s[index/64] |= 1 << (index % 64) }

@@ -2,13 +2,17 @@
 
 package control
 
-import "testing"
+import (
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 func TestSuspicionsAreToldApart(t *testing.T) {
-	for _, added := range []int{0, 63, 64, mostSuspicions - 1} {
+	for _, added := range []int{0, 63, 64, ijon.MaxFollowed - 1} {
 		var set Suspicions
 		set.Add(added)
-		for i := range mostSuspicions {
+		for i := range ijon.MaxFollowed {
 			if got := set.Has(i); got != (i == added) {
 				t.Fatalf("after Add(%d), Has(%d) is %v", added, i, got)
 			}

@@ -5,6 +5,7 @@ package narrate
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -75,19 +76,31 @@ var keptName = regexp.MustCompile(`^\pL\w*$`)
 //
 // It leaves out values that are hashes.
 func (a Attempt) Mark(stage int, p *ijon.Passage) string {
-	text := a.Stages[stage].Text
+	text, types := a.Stages[stage].Text, a.Stages[stage].Types
 	var values []string
 	for i, name := range argumentsOf(text) {
-		const mostBits = 40 // a hash has more
 		isName := keptName.MatchString(name) && name != "true" && name != "false"
-		if value := int64(p.Values[i]); isName && max(value, ^value)>>mostBits == 0 {
-			values = append(values, fmt.Sprintf("%s=%d", name, value))
+		if isName && i < len(types) && types[i] != ijon.TypeHash {
+			values = append(values, fmt.Sprintf("%s=%v", name, valueOf(types[i], p.Values[i])))
 		}
 	}
 	if values != nil {
 		text += ", with " + strings.Join(values, " ")
 	}
 	return fmt.Sprintf("passes stage %d of %d of %s: %s", stage+1, len(a.Stages), a.Name, text)
+}
+
+// valueOf returns the number that has some bits in a passage.
+func valueOf(t ijon.TermType, bits uint64) any {
+	switch {
+	case t == ijon.TypeFloat32:
+		return float32(math.Float64frombits(bits))
+	case t == ijon.TypeFloat64:
+		return math.Float64frombits(bits)
+	case t.IsSigned():
+		return int64(bits)
+	}
+	return bits
 }
 
 // argumentsOf returns the arguments of the place in the text of a stage, up to the first comma within a string.
