@@ -100,7 +100,7 @@ func (i *instance) died(p *aflProcess, runs uint64) error {
 	if ok && status.Signaled() && i.idle < process.MaxIdleDeaths {
 		return nil
 	}
-	printed := afl.Plain(p.output.String())
+	printed := i.Target.Hide(afl.Plain(p.output.String()))
 	what := fmt.Sprintf("afl-fuzz %s ended (%v)", p.name, p.cmd.ProcessState)
 	if runs == 0 {
 		what = fmt.Sprintf("afl-fuzz %s could not begin (%v)", p.name, p.cmd.ProcessState)

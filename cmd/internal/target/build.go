@@ -187,7 +187,7 @@ func (t *Target) Process(b *build.Binary) process.Target {
 	}
 	process := process.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
 	process.Unset, process.Optional = t.withheldVariables(), t.optionalVariables()
-	process.HideValues()
+	process.SetSecrets(t.secrets(b.Path))
 	if b.Manifest != nil {
 		process.Edges = b.Manifest.Counters
 	}

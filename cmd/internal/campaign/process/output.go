@@ -3,6 +3,8 @@ package process
 import (
 	"fmt"
 	"sync"
+
+	"github.com/ijongo/ijongo/runtime/tool/secret"
 )
 
 // keep is how much of a target's output is kept at either end.
@@ -16,7 +18,7 @@ type Output struct {
 	tail [keep]byte
 	n    int // bytes after the head
 
-	secrets secrets
+	secrets *secret.Hider
 }
 
 func (o *Output) Write(p []byte) (int, error) {
@@ -36,8 +38,8 @@ func (o *Output) String() string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.n <= keep {
-		return o.secrets.hide(string(o.head) + string(o.tail[:o.n]))
+		return o.secrets.Hide(string(o.head) + string(o.tail[:o.n]))
 	}
 	at := o.n % keep
-	return o.secrets.hide(fmt.Sprintf("%s\n[... %d bytes left out ...]\n%s%s", o.head, o.n-keep, o.tail[at:], o.tail[:at]))
+	return o.secrets.Hide(fmt.Sprintf("%s\n[... %d bytes left out ...]\n%s%s", o.head, o.n-keep, o.tail[at:], o.tail[:at]))
 }

@@ -225,12 +225,8 @@ func (p *process) decode(r io.Reader) error {
 	unlinkOnce := sync.OnceFunc(p.unlinkShared)
 	d := json.NewDecoder(r)
 	for {
-		var raw json.RawMessage
 		var m wire.Message
-		err := d.Decode(&raw)
-		if err == nil {
-			err = p.target.secrets.unmarshal(raw, &m)
-		}
+		err := d.Decode(&m)
 		if errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return nil // the process has exited, perhaps in the middle of a line
 		}
@@ -239,6 +235,7 @@ func (p *process) decode(r io.Reader) error {
 			return fmt.Errorf("the test binary wrote something else on descriptor %d, which belongs to ijongo: %w", wire.OutFD, err)
 		}
 		unlinkOnce() // a process opens the shared file before it sends anything
+		p.target.hideIn(&m)
 		p.tab.Receive(&m)
 		if m.Statement == nil {
 			p.messages <- m

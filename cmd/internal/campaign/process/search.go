@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -39,11 +40,11 @@ type Ending struct {
 }
 
 // Outcome returns the outcome of the last run of a process that has died or hung. It returns an error if ijongo or the
-// host is to blame.
+// host is to blame, or if the input cannot be saved.
 func (e *Ending) Outcome() (wire.Outcome, error) {
 	o, err := e.p.outcome(e.hung, e.timeout)
 	o.Input, o.LastBins = e.input, e.bins
-	return o, err
+	return o, cmp.Or(err, e.p.target.checkInput(&o))
 }
 
 // Search runs one process that searches by itself, until it exits, hangs, or ctx ends. An error means that it could not

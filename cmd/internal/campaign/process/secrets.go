@@ -1,83 +1,86 @@
 package process
 
 import (
-	"bytes"
-	"encoding/json"
-	"os"
-	"path/filepath"
+	"fmt"
 	"reflect"
-	"slices"
-	"strings"
-	"sync"
+
+	"github.com/ijongo/ijongo/runtime/tool/secret"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// secrets keeps the values of environment variables out of all that a target says. A server that logs its
-// configuration would otherwise put its password into timelines, reports and the key of its failure.
-type secrets []secret
+// SetSecrets keeps the secrets that h knows out of all that t says.
+func (t *Target) SetSecrets(h *secret.Hider) { t.secrets = h }
 
-type secret struct {
-	name, value string
-	inJSON      []byte
-	isPublic    func() bool // the binary has the value, so it is a word of the source, such as "memory"
-}
+// Hide returns a text without the secrets of t.
+func (t *Target) Hide(text string) string { return t.secrets.Hide(text) }
 
-// shortestSecret is the length below which a value would match unrelated numbers and words.
-const shortestSecret = 6
-
-// HideValues keeps the values of the variables in t.Optional out of the results of t. Paths are left alone, because
-// reports need them to find the source.
-func (t *Target) HideValues() {
-	var all secrets
-	binary := t.Binary
-	for _, name := range t.Optional {
-		value := os.Getenv(name)
-		if len(value) < shortestSecret || filepath.IsAbs(value) {
-			continue
-		}
-		quoted, _ := json.Marshal(value) // a string always has an encoding
-		all = append(all, secret{name, value, quoted[1 : len(quoted)-1], sync.OnceValue(func() bool {
-			code, err := os.ReadFile(binary)
-			return err == nil && bytes.Contains(code, []byte(value))
-		})})
+// checkInput returns an error if a failing run cannot be saved, because its input has a credential. An input has to
+// replay as it is, so nothing in it can be hidden.
+func (t *Target) checkInput(o *wire.Outcome) error {
+	input := string(o.Input)
+	if o.Played != nil {
+		input += "\n" + o.Played.Scenario
 	}
-	slices.SortFunc(all, func(a, b secret) int { return len(b.value) - len(a.value) }) // a URL may contain a password
-	t.secrets = all
+	if name := t.secrets.Credential(input); name != "" {
+		return fmt.Errorf("a run fails, but it is not saved, because its input has a secret from $%s "+
+			"(write a made-up value in the harness; if the value is no secret, search with -env %[1]s)", name)
+	}
+	return nil
 }
 
-// hide replaces each value in a text by the name of its variable, as in $DB_PASS.
-func (all secrets) hide(text string) string {
-	for _, s := range all {
-		if strings.Contains(text, s.value) && !s.isPublic() {
-			text = strings.ReplaceAll(text, s.value, "$"+s.name)
+// hideIn removes the secrets of t from a message.
+func (t *Target) hideIn(m *wire.Message) {
+	if t.secrets == nil {
+		return
+	}
+	if m.Failure != nil {
+		if err := t.checkInput(m.Failure); err != nil {
+			*m = wire.Message{Error: err.Error()}
+			return
 		}
 	}
-	return text
+	hideTexts(t.secrets, reflect.ValueOf(m))
 }
 
-// unmarshal is like json.Unmarshal, and hides the values in the texts of the result.
-func (all secrets) unmarshal(data []byte, to any) error {
-	err := json.Unmarshal(data, to)
-	if slices.ContainsFunc(all, func(s secret) bool { return bytes.Contains(data, s.inJSON) && !s.isPublic() }) {
-		all.hideIn(reflect.ValueOf(to))
-	}
-	return err
-}
-
-func (all secrets) hideIn(v reflect.Value) {
+// hideTexts hides secrets in all texts that an addressable value has, apart from scenarios, which have to replay.
+func hideTexts(h *secret.Hider, v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:
-		v.SetString(all.hide(v.String()))
+		v.SetString(h.Hide(v.String()))
 	case reflect.Pointer:
-		all.hideIn(v.Elem())
-	case reflect.Slice:
-		for i := range v.Len() {
-			all.hideIn(v.Index(i))
+		hideTexts(h, v.Elem())
+	case reflect.Slice, reflect.Array:
+		if v.Len() == 0 || v.Index(0).CanInt() || v.Index(0).CanUint() {
+			return
 		}
+		for i := range v.Len() {
+			hideTexts(h, v.Index(i))
+		}
+	case reflect.Map:
+		if v.Len() == 0 {
+			return
+		}
+		hidden := reflect.MakeMapWithSize(v.Type(), v.Len())
+		for key, value := range v.Seq2() {
+			hidden.SetMapIndex(hiddenCopy(h, key), hiddenCopy(h, value))
+		}
+		v.Set(hidden)
 	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[wire.Entry]() { // the bytes of a packet or a file
+			h.Blank(v.Addr().Interface().(*wire.Entry).Data)
+		}
 		for field, value := range v.Fields() {
-			if field.IsExported() && field.Name != "Scenario" { // which has to replay as it is
-				all.hideIn(value)
+			isScenario := field.Name == "Scenario" || field.Name == "Moved"
+			if field.IsExported() && !isScenario {
+				hideTexts(h, value)
 			}
 		}
 	}
+}
+
+func hiddenCopy(h *secret.Hider, v reflect.Value) reflect.Value {
+	c := reflect.New(v.Type()).Elem()
+	c.Set(v)
+	hideTexts(h, c)
+	return c
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/migrate"
+	"github.com/ijongo/ijongo/runtime/tool/secret"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -33,7 +34,7 @@ type Target struct {
 
 	// Optional has the names of the variables that it gets, and whose values no failure records.
 	Optional []string
-	secrets  secrets // their values, after HideValues
+	secrets  *secret.Hider // may be nil
 
 	MemLimit int64 // of a process, in bytes; 0 is none
 
