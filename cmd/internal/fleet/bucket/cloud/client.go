@@ -26,8 +26,7 @@ func (p *parameters) apply(o *s3.Options) {
 	o.UsePathStyle = p.pathStyle
 	o.UseAccelerate = p.accelerate
 	o.DisableLogOutputChecksumValidationSkipped = true // keys hold a checksum already
-	// A long outage would use up the SDK's budget of retries.
-	o.Retryer = retry.NewStandard(func(o *retry.StandardOptions) { o.RateLimiter = ratelimit.None })
+	o.Retryer = newRetryer(o.RetryMode)
 	if p.anonymous {
 		o.Credentials = aws.AnonymousCredentials{}
 	}
@@ -38,6 +37,15 @@ func (p *parameters) apply(o *s3.Options) {
 	if o.BaseEndpoint != nil {
 		makePortable(o)
 	}
+}
+
+// newRetryer returns the SDK's retryer for a mode, but without its budget of retries, which a long outage would use up.
+func newRetryer(mode aws.RetryMode) aws.Retryer {
+	unlimited := func(o *retry.StandardOptions) { o.RateLimiter = ratelimit.None }
+	if mode == aws.RetryModeAdaptive {
+		return retry.NewAdaptiveMode(func(o *retry.AdaptiveModeOptions) { o.StandardOptions = append(o.StandardOptions, unlimited) })
+	}
+	return retry.NewStandard(unlimited)
 }
 
 // optional returns nil for an empty string, so that the SDK omits the field from its request.
