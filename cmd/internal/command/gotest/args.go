@@ -37,8 +37,11 @@ func isKnown(name string) bool {
 	return refused[name] != "" || slices.Contains(switches, name) || slices.Contains(valued, name) || slices.Contains(outputs, name)
 }
 
-// outputs are the flags that name a file or directory to write to.
+// outputs are the flags that name a file or directory to write to. The files are relative to -outputdir.
 var outputs = append([]string{"coverprofile", "trace", "outputdir"}, profiles...)
+
+// buildPaths are the flags of the build that name a file or a directory.
+var buildPaths = []string{"pgo", "pkgdir", "debug-actiongraph", "debug-runtime-trace", "debug-trace"}
 
 // profiles are the outputs that pprof reads.
 var profiles = []string{"cpuprofile", "memprofile", "blockprofile", "mutexprofile"}
@@ -136,8 +139,8 @@ func (a *Args) add(name, value string, words []string) error {
 		a.Tags = value
 	}
 	word := strings.Join(words, "=")
-	if slices.Contains(outputs, name) {
-		abs, err := filepath.Abs(value) // the tests run elsewhere
+	if isPath := value != "" && (name != "pgo" || value != "auto" && value != "off"); isPath && slices.Contains(buildPaths, name) {
+		abs, err := filepath.Abs(value) // the go command runs elsewhere
 		if err != nil {
 			return err
 		}

@@ -37,7 +37,7 @@ func TestParseArgs(t *testing.T) {
 		{"-test.run X . -args -dir x ./y", Args{Flags: []string{"-test.run=X"}, Packages: []string{"."}, Rest: []string{"-args", "-dir", "x", "./y"}}, nil},
 		{"./a -word=x -size 3 -update -v -args y", Args{Flags: []string{"-v"}, Packages: []string{"./a"}, Rest: []string{"-args", "-word=x", "-size", "3", "-update", "y"}}, nil},
 		{"-word=x ./a -update", Args{Packages: []string{"./a"}, Rest: []string{"-args", "-word=x", "-update"}}, nil},
-		{"-coverprofile c.out", Args{Flags: []string{"-coverprofile=" + filepath.Join(wd, "c.out")}, Packages: []string{"."}}, nil},
+		{"-pgo cpu.out", Args{Flags: []string{"-pgo=" + filepath.Join(wd, "cpu.out")}, Packages: []string{"."}}, nil},
 	} {
 		got, mine, err := ParseArgs(strings.Fields(c.args), own)
 		if err != nil || !reflect.DeepEqual(*got, c.want) || !reflect.DeepEqual(mine, c.mine) {

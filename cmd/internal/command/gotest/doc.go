@@ -15,5 +15,6 @@
 // Run instruments the packages named, and what they and their tests import from
 // the main module and from modules that sidecars name. The tests run in the copy,
 // which has their testdata. Files that they write beside their source are written
-// there. Import paths and positions in the output are those of the user's files.
+// there. Artifacts and profiles go where go test puts them. Import paths and
+// positions in the output are those of the user's files.
 package gotest

@@ -200,7 +200,11 @@ func (r *runner) test(ctx context.Context, copied *build.TestCopy) (code int, er
 	if !r.Has("count") {
 		args = append(args, "-count=1") // a result from the cache covers nothing
 	}
-	args = append(args, r.Flags...)
+	placing, err := r.outputFlags(env)
+	if err != nil {
+		return 0, err
+	}
+	args = slices.Concat(args, r.Flags, placing)
 	for _, p := range r.Packages {
 		if filepath.IsAbs(p) {
 			if p, err = r.inCopy(p); err != nil {
@@ -233,12 +237,11 @@ func (r *runner) test(ctx context.Context, copied *build.TestCopy) (code int, er
 // that are out of date. It returns none if two would have the same name, or if a profile needs its binary beside it.
 func (r *runner) keepBinaries(env goenv.Env, dir string) []string {
 	names := ordered.Map(r.tested, func(p string) string { return path.Base(majorVersion.ReplaceAllString(p, "")) })
-	has := func(flag string) bool { return r.Has(flag) || env.Flag(flag) != "" }
-	if len(ordered.Distinct(names)) < len(r.tested) || slices.ContainsFunc(profiles, has) {
+	if len(ordered.Distinct(names)) < len(r.tested) || r.profiles(env) {
 		return nil
 	}
 	flags := []string{"-o=" + dir + string(filepath.Separator)}
-	if !has("ldflags") {
+	if !r.Has("ldflags") && env.Flag("ldflags") == "" {
 		flags = append(flags, "-ldflags=-s -w") // as go test does without -o
 	}
 	return flags
