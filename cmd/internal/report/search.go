@@ -160,7 +160,11 @@ func (o *Search) Account(r *campaign.Result) string {
 
 // Comment returns the result of a search as a comment for a pull request.
 func (o *Search) Comment(r *campaign.Result) (text string, err error) {
-	text = doc.Markdown(func(d *doc.Document) {
+	limit := doc.MaxIssue
+	if o.InTurn {
+		limit = longestTurn
+	}
+	text = doc.MarkdownWithin(limit, func(d *doc.Document) {
 		d.Line("%s ran %s in %v%s.%s", doc.Code(o.Target.Name), plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second),
 			doc.If(o.Aim.Blocks > 0, ", aimed at %s", plural.Of(o.Aim.Blocks, "block")), postedConclusion(r))
 		for _, line := range append(checkLines(&r.Progress), hazardLines(o.ran(r.Progress))...) {

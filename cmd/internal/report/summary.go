@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -33,13 +34,33 @@ func Summary(all []*fuzzing.Tally, interrupted bool) doc.Report {
 	}
 }
 
-// Comments joins the summary of several fuzz functions and their own comments into one.
+// The shares of a comment, in bytes, if it is on several fuzz functions.
+const (
+	longestSummary = doc.MaxIssue / 4
+	longestTurn    = doc.MaxIssue / 2
+)
+
+// Comments joins the summary of several fuzz functions and their own comments into one. If it has no room for all,
+// those of the functions that have failed come first.
 func Comments(all []*fuzzing.Tally, interrupted bool, comments map[*fuzzing.Tally]string) string {
-	text := doc.Markdown(Summary(all, interrupted))
-	for _, fn := range all {
-		if comments[fn] != "" {
-			text += "\n" + doc.Markdown(func(d *doc.Document) { d.Section("%s", functionName(fn)) }) + "\n" + comments[fn]
+	const leftOut = "\nThe reports of %s are left out, because they are too long for a comment.\n"
+	text := doc.MarkdownWithin(longestSummary, Summary(all, interrupted))
+	room := doc.MaxIssue - len(text) - 2*len(leftOut)
+	commented := ordered.Filter(all, func(fn *fuzzing.Tally) bool { return comments[fn] != "" })
+	sections := map[*fuzzing.Tally]string{}
+	for _, failed := range []bool{true, false} {
+		for _, fn := range commented {
+			section := "\n" + doc.Markdown(func(d *doc.Document) { d.Section("%s", functionName(fn)) }) + "\n" + comments[fn]
+			if fn.Failed() == failed && len(section) <= room {
+				sections[fn], room = section, room-len(section)
+			}
 		}
+	}
+	for _, fn := range commented {
+		text += sections[fn]
+	}
+	if n := len(commented) - len(sections); n > 0 {
+		text += fmt.Sprintf(leftOut, plural.Of(n, "fuzz function"))
 	}
 	return text
 }

@@ -3,31 +3,81 @@ package doc
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
 
-// Markdown returns a report as a comment, or as the summary of a job. It has no path of this machine.
-func Markdown(r Report) string {
-	return markdown{hide: source.Machine().Hide}.write(r)
-}
-
-// MaxIssue is the longest text that GitHub takes for an issue. GitHub counts characters, so a limit in bytes
-// is safe.
+// MaxIssue is the longest text that GitHub takes for an issue or a comment. GitHub counts characters, so a limit in
+// bytes is safe.
 const MaxIssue = 65536
 
-// Issue is like [Markdown], but cuts long texts and lists until they fit into an issue. All of the user's text
-// passes through hide, which removes what must not be published.
-func Issue(r Report, hide func(string) string) string {
-	for room := MaxIssue / 4; ; room /= 2 {
-		text := markdown{hide: hide, room: room}.write(r)
-		if len(text) <= MaxIssue || room == 1 {
+// Markdown returns a report as a comment, or as the summary of a job. It has no path of this machine, and is cut if
+// it would exceed [MaxIssue].
+func Markdown(r Report) string { return MarkdownWithin(MaxIssue, r) }
+
+// MarkdownWithin is like [Markdown] for a part of a comment, which may have so many bytes.
+func MarkdownWithin(limit int, r Report) string {
+	m := markdown{hide: source.Machine().Hide}
+	if text := joinParagraphs(m.write(r)); len(text) <= limit {
+		return text
+	}
+	return m.fit(limit, r)
+}
+
+// Issue is like [Markdown], but always cuts long texts and lists. All of the user's text passes through hide, which
+// removes what must not be published.
+func Issue(r Report, hide func(string) string) string { return markdown{hide: hide}.fit(MaxIssue, r) }
+
+// leastRoom is the room below which a block would say nothing.
+const leastRoom = 256
+
+// fit gives each block less room until a report is within a limit. If it has too many blocks, it loses the last ones.
+func (m markdown) fit(limit int, r Report) string {
+	for m.room = limit / 4; ; m.room /= 2 {
+		paragraphs := m.write(r)
+		if text := joinParagraphs(paragraphs); len(text) <= limit {
 			return text
+		}
+		if m.room <= leastRoom {
+			return joinParagraphs(firstParagraphs(paragraphs, limit))
 		}
 	}
 }
+
+// firstParagraphs returns as many as fit into a limit, together with those that close the folds and end the text.
+func firstParagraphs(paragraphs []string, limit int) (kept []string) {
+	const gap = len("\n\n")
+	ending := []string{"(The rest is left out, because it is too long for a comment.)"}
+	size := len(ending[0]) + gap
+	for _, p := range paragraphs {
+		opens := strings.HasPrefix(p, foldStart)
+		if p == foldEnd { // its size is counted already
+			kept, ending = append(kept, p), ending[1:]
+			continue
+		}
+		if size += len(p) + gap; opens {
+			size += len(foldEnd) + gap
+		}
+		if size > limit {
+			break
+		}
+		if kept = append(kept, p); opens {
+			ending = slices.Insert(ending, 0, foldEnd)
+		}
+	}
+	return append(kept, ending...)
+}
+
+func joinParagraphs(paragraphs []string) string { return strings.Join(paragraphs, "\n\n") + "\n" }
+
+// The beginning and the end of what [Document.Folded] adds.
+const (
+	foldStart = "<details>"
+	foldEnd   = "</details>"
+)
 
 type markdown struct {
 	hide func(string) string
@@ -36,21 +86,20 @@ type markdown struct {
 	sources *source.Finder // of the block in hand
 }
 
-// In an issue these constants bound the user's text, in characters.
+// In a report that is cut, these constants bound the user's text, in characters.
 const (
 	longestTitle    = 200
 	longestLine     = 300
 	longestSentence = 1000
 )
 
-func (m markdown) write(r Report) string {
+func (m markdown) write(r Report) (paragraphs []string) {
 	d := Document{Markdown: true, Detail: MostDetail, room: m.room}
 	r(&d)
-	var paragraphs []string
 	for _, b := range d.blocks {
 		paragraphs = append(paragraphs, m.paragraphs(b)...)
 	}
-	return strings.Join(paragraphs, "\n\n") + "\n"
+	return paragraphs
 }
 
 func (m markdown) paragraphs(b block) []string {
@@ -65,7 +114,11 @@ func (m markdown) paragraphs(b block) []string {
 	case item, fact:
 		return []string{"- " + m.join(m.prose(b, longestSentence), "\n- ")}
 	case file:
-		return []string{quote.Fence(b.lines[0].label, m.hide(b.text(nil)))}
+		text := b.text(nil)
+		if d := (Document{room: m.room}); !d.Holds(strings.TrimSuffix(text, "\n")) {
+			return []string{fmt.Sprintf("(A file of %d bytes is left out, because it is too long for a comment.)", len(text))}
+		}
+		return []string{quote.Fence(b.lines[0].label, m.hide(text))}
 	}
 	lines := split(b.text(nil))
 	longest := longestLine
