@@ -20,17 +20,18 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v6
+          submodules: recursive
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo bundle -o bundle -run FuzzCluster ./raft
       - run: tar -cf bundle.tar bundle # artifacts lose file modes
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: bundle
           path: bundle.tar
@@ -46,11 +47,11 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
       - run: tar -xf bundle.tar
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: ${{ vars.AWS_ROLE }}
           aws-region: ${{ vars.AWS_REGION }}
@@ -59,7 +60,7 @@ jobs:
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
       - if: failure() # a store that is full or down does not have them
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: failures-${{ matrix.shard }}-${{ github.run_attempt }}
           path: |
@@ -74,19 +75,20 @@ jobs:
       contents: read
       id-token: write
     steps:
-      - uses: actions/checkout@v6 # for the source in the report
+      - uses: actions/checkout@v7 # for the source in the report
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+          submodules: recursive
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
       - run: tar -xf bundle.tar
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: ${{ vars.AWS_ROLE }}
           aws-region: ${{ vars.AWS_REGION }}
       - run: bundle/ijongo cover export -html report.html "$STORE"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: report
           path: report.html

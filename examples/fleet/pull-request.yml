@@ -20,11 +20,12 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # -changed reads the base
           persist-credentials: false
-      - uses: actions/setup-go@v6
+          submodules: recursive
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           check-latest: true # the patch release that the runner has may be older than go.mod requires
@@ -37,18 +38,19 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-go@v6
+          submodules: recursive
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo fuzz -changed "$BASE" -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
       - if: failure() || cancelled()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: failures-${{ github.run_attempt }} # unpack it in the root of the repository
           path: |

@@ -47,11 +47,13 @@ func TestWorkflowExample(t *testing.T) {
 }
 
 // GitHub restores the newest cache with a prefix. So a failure needs one that green runs do not save, and two red runs
-// must not start from the same one.
+// must not start from the same one. A pull request saves both caches if it is red, and its rerun restores them.
 func TestWorkflowKeepsFailures(t *testing.T) {
 	text, err := (&Workflow{dir: "."}).text(job{})
 	for _, want := range []string{
-		`if: \(failure\(\) \|\| cancelled\(\)\).*\n.*cache/save.*\n.*\n.*/failures"\n +key: ijongo-harness:failures/`,
+		`if: failure\(\) \|\| cancelled\(\) #.*\n.*cache/save.*\n.*\n.*/failures"\n +key: ijongo-harness:failures/`,
+		`if: failure\(\) \|\| cancelled\(\) \|\| .*\n.*cache/save.*\n.*\n.*/\.ijongo"\n`,
+		`actions/checkout.*\n(?: {8}.*\n)* +submodules: recursive\n`,
 		`restore-keys: "ijongo-harness:failures/"\n +- run: ijongo fuzz`,
 		`group: ijongo-harness-\$\{\{ github.ref }}\n +cancel-in-progress: .* == 'pull_request'`,
 	} {
