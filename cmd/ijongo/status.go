@@ -18,7 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
-func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
+func runStatus(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := newFlags("status")
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the search in a full-screen view; press q to leave")
@@ -52,6 +52,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	}
 	var damaged []error
 	var sum verdict.Verdict
+	isResult := *byVerdict || !*why && !*accounts
 	for _, dir := range flags.Args() {
 		all, err := folder.ReadStatus(dir)
 		if err != nil {
@@ -82,15 +83,27 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 				return err
 			}
 		}
+		if isResult {
+			logOutstanding(all, stderr)
+		}
 		for _, d := range all[0].Damaged {
 			damaged = append(damaged, d)
 		}
 	}
-	isResult := *byVerdict || !*why && !*accounts
 	if len(damaged) > 0 || !isResult {
 		return errors.Join(damaged...)
 	}
 	return exitBy(sum)
+}
+
+// logOutstanding says why the exit code is not 0, if no search of a directory says so.
+func logOutstanding(all []*folder.Status, stderr io.Writer) {
+	if slices.ContainsFunc(all, func(s *folder.Status) bool { return s.Verdict().ExitCode() != 0 }) {
+		return
+	}
+	for _, f := range folder.Outstanding(all) {
+		logTo(stderr, "no search has shown that %s is fixed (search with the flags that have found it, or delete that directory)", near(f.Dir))
+	}
 }
 
 // printStoreStatus prints the result of a job, and returns what makes the exit code.

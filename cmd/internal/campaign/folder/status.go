@@ -2,6 +2,7 @@ package folder
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,8 +17,10 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Status is the state of a campaign as its directory shows it, during the campaign or
@@ -39,6 +42,8 @@ type Status struct {
 	Unread   []string           `json:",omitempty"` // an error for each scenario in testdata that cannot be read
 
 	isPreparing bool // the last search has not got to its first run, so Start and Progress are of the one before
+
+	counts func(*wire.Outcome) bool // reports false for a failure that the last -known matches; may be nil
 }
 
 // A Sum adds up several campaigns.
@@ -65,25 +70,55 @@ func (s *Status) State() string {
 }
 
 // Verdict returns what the last search of the campaign has shown. A search that has not got to its verdict has not
-// passed, whether it still runs or has died. The verdict is empty for a search that has ended without storing one.
+// passed, whether it still runs or has died. The verdict is empty for a search that has ended without storing one,
+// unless the directory has a failure.
 func (s *Status) Verdict() verdict.Verdict {
 	p := s.Progress
-	if p != nil && !s.isPreparing && p.Verdict != progress.Pending && (s.Ended || p.Verdict != "") {
+	if p != nil && !s.isPreparing && p.Verdict != progress.Pending && p.Verdict != "" {
 		return verdict.Verdict(p.Verdict)
 	}
-	unfinished := verdict.Account{Untested: 1}
-	for _, f := range s.Failures {
-		if !f.Unconfirmed && f.Record().Result == rules.Fails {
-			unfinished.Failures++
-		}
+	failed := slices.ContainsFunc(s.Failures, func(f *Failure) bool { return f.verdict() == verdict.Failed })
+	endedWithoutVerdict := p != nil && !s.isPreparing && s.Ended && p.Verdict == ""
+	switch {
+	case failed, endedWithoutVerdict && p.Failures > len(s.Failures): // the others have been deleted
+		return verdict.Failed
+	case endedWithoutVerdict:
+		return ""
 	}
-	return unfinished.Verdict()
+	return verdict.Inconclusive
+}
+
+// verdict returns what a stored failure says of the code.
+func (f *Failure) verdict() verdict.Verdict {
+	switch result := f.Record().Result; {
+	case result == rules.Fixed:
+		return verdict.Passed
+	case result == rules.Fails && !f.Unconfirmed:
+		return verdict.Failed
+	}
+	return verdict.Inconclusive
+}
+
+// Outstanding returns the failures of a directory that are not fixed, and that no last search has taken as known. A
+// search can pass beside one, if that was found with other flags or was merged in later.
+func Outstanding(all []*Status) []*Failure {
+	return ordered.Filter(all[0].Failures, func(f *Failure) bool {
+		return f.verdict() != verdict.Passed && !slices.ContainsFunc(all, func(s *Status) bool { return s.knows(f) })
+	})
+}
+
+// knows reports whether the last search has taken a failure as known, by a pattern or by a scenario.
+func (s *Status) knows(f *Failure) bool {
+	isKnown := func(a progress.Aside) bool { return a.Class == wire.Known && f.HasKey(a.Key) }
+	o := f.Outcome()
+	return s.counts != nil && !s.counts(&o) || s.Progress != nil && slices.ContainsFunc(s.Progress.Aside, isKnown)
 }
 
 // ShardPrefix begins the name of a shard's campaign.
 const ShardPrefix = "shard-"
 
-// VerdictOf returns that on all campaigns of a directory. A goal of its shards has held if it has in any of them.
+// VerdictOf returns that on all campaigns of a directory, and on its [Outstanding] failures. A goal of its shards has
+// held if it has in any of them.
 func VerdictOf(all []*Status) (sum verdict.Verdict) {
 	isEndedShard := func(s *Status) bool {
 		return strings.HasPrefix(s.Name, ShardPrefix) && s.Ended && !s.isPreparing && s.Progress != nil && s.Progress.Verdict != progress.Pending
@@ -100,6 +135,9 @@ func VerdictOf(all []*Status) (sum verdict.Verdict) {
 		} else {
 			sum = sum.And(s.Verdict())
 		}
+	}
+	for _, f := range Outstanding(all) {
+		sum = sum.And(f.verdict())
 	}
 	return sum
 }
@@ -118,6 +156,10 @@ func ReadStatus(dir string) ([]*Status, error) {
 	if err != nil {
 		return nil, err
 	}
+	counts, err := wire.Which{Known: info.Passes}.Selects()
+	if err != nil {
+		return nil, fmt.Errorf("%s: the stored -known: %w", dir, err)
+	}
 	logs, err := filepath.Glob(filepath.Join(dir, "*", statsFile))
 	if err != nil {
 		return nil, err
@@ -128,7 +170,7 @@ func ReadStatus(dir string) ([]*Status, error) {
 	}
 	var all []*Status
 	for i, home := range homes {
-		s := &Status{Dir: dir, Target: info.Target, Package: info.Package, Failures: failures}
+		s := &Status{Dir: dir, Target: info.Target, Package: info.Package, Failures: failures, counts: counts}
 		if i > 0 {
 			s.Name = filepath.Base(home)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A campaign that goes on from another begins at zero again in stats.jsonl,
@@ -90,6 +91,32 @@ func TestVerdictOfAnUnfinishedSearch(t *testing.T) {
 			s.add(l)
 		}
 		if got := s.Verdict(); got != test.want {
+			t.Errorf("%s: %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestNoPassBesideAFailure(t *testing.T) {
+	known := progress.Progress{Verdict: "passed", Aside: []progress.Aside{{Class: wire.Known, Key: "lost"}}}
+	unsought := progress.Progress{Verdict: "passed", Aside: []progress.Aside{{Class: wire.Unsought, Key: "lost"}}}
+	for name, test := range map[string]struct {
+		last     progress.Progress
+		failures []*Failure
+		want     verdict.Verdict
+	}{
+		"no stored verdict":     {progress.Progress{Failures: 1}, []*Failure{{Key: "lost"}}, verdict.Failed},
+		"that, and deleted":     {progress.Progress{Failures: 1}, nil, verdict.Failed},
+		"that, and no failure":  {progress.Progress{}, nil, ""},
+		"of an earlier search":  {progress.Progress{Verdict: "passed"}, []*Failure{{Key: "lost"}}, verdict.Failed},
+		"not confirmed":         {progress.Progress{Verdict: "passed"}, []*Failure{{Unconfirmed: true}}, verdict.Inconclusive},
+		"no longer applies":     {progress.Progress{Verdict: "passed"}, []*Failure{{Inapplicable: true}}, verdict.Inconclusive},
+		"fixed":                 {progress.Progress{Verdict: "passed"}, []*Failure{{Fixed: time.Unix(1, 0)}}, verdict.Passed},
+		"known":                 {known, []*Failure{{Key: "lost"}}, verdict.Passed},
+		"another one is known":  {known, []*Failure{{Key: "stale"}}, verdict.Failed},
+		"another one is sought": {unsought, []*Failure{{Key: "lost"}}, verdict.Failed},
+	} {
+		s := &Status{Ended: true, Progress: &test.last, Failures: test.failures}
+		if got := VerdictOf([]*Status{s}); got != test.want {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
