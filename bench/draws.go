@@ -16,6 +16,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 )
 
@@ -121,8 +123,39 @@ func writeDraws(module string, draws []*sample) (*drawnPackage, error) {
 	return &drawnPackage{dir, draws}, err
 }
 
-// search runs ijongo fuzz for each draw, with a value for -shrink.
+// search runs ijongo fuzz for each draw, with a value for -shrink. If a search only waits for its learnt masks to be
+// accepted, it accepts them unread and searches again, so a mask that hides a bug still shows as a wrong pass.
 func (p *drawnPackage) search(ctx context.Context, ijongo, shrink string) ([]ending, error) {
+	endings, err := p.searchOnce(ctx, ijongo, shrink)
+	if err != nil {
+		return nil, err
+	}
+	again := &drawnPackage{dir: p.dir}
+	for i, d := range p.draws {
+		if bytes.Contains(endings[i].output, []byte("nobody has accepted what was learnt")) {
+			if err := acceptMasks(filepath.Join(p.dir, wire.MasksFile(d.Test()))); err != nil {
+				return nil, err
+			}
+			again.draws = append(again.draws, d)
+		}
+	}
+	later, err := again.searchOnce(ctx, ijongo, shrink)
+	for i, d := range again.draws {
+		endings[slices.Index(p.draws, d)] = later[i]
+	}
+	return endings, err
+}
+
+// acceptMasks turns the line "unaccepted" of a file of masks into a comment.
+func acceptMasks(file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, bytes.Replace(text, []byte("\nunaccepted"), []byte("\n# accepted"), 1), 0o644)
+}
+
+func (p *drawnPackage) searchOnce(ctx context.Context, ijongo, shrink string) ([]ending, error) {
 	return p.each(ctx, ijongo, func(d *sample) []string {
 		runs := "30"
 		if d.bug != "" {

@@ -30,7 +30,7 @@
 //	coverage/code.json           ijongo code 2      1: [Code]
 //	raw coverage of a process    ijongo coverage 1  transitions without axes: [AddAxes]
 //	objects of a store           2                  1: [StoreObject]
-//	masks                        ijongo masks 3     1 and 2: [Masks]
+//	masks                        ijongo masks 4     1 to 3: [Masks]
 //	_ijongo.tar.gz               2                  1 is unpacked as it is, since it brings its own layout
 //	scenario of a cluster        ijongo scenario 1
 //	scenario of nodes            ijongo scenario 2

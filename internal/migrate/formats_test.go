@@ -20,10 +20,11 @@ func TestMasks(t *testing.T) {
 			"mask Status()  # differed in 12 of 12 runs; after a kill: 1, then 2\nmask Get().Mine\n"
 	)
 	for old, want := range map[string]string{
-		"ijongo masks 1":                       "ijongo masks 3\nwide\n",
-		"# mine\n\n ijongo\tmasks 1 # too\r\n": "# mine\n\n ijongo\tmasks 3 # too\r\n\nwide\n",
-		"ijongo masks 2\nmask" + learnt + kept: "ijongo masks 3\nunchecked" + learnt + kept,
-		"ijongo masks 3\nmask" + learnt:        "ijongo masks 3\nmask" + learnt,
+		"ijongo masks 1":                       "ijongo masks 4\nwide\n",
+		"# mine\n\n ijongo\tmasks 1 # too\r\n": "# mine\n\n ijongo\tmasks 4 # too\r\n\nwide\n",
+		"ijongo masks 2\nmask" + learnt + kept: "ijongo masks 4\nunchecked" + learnt + kept,
+		"ijongo masks 3\nmask" + learnt:        "ijongo masks 4\nmask" + learnt,
+		"ijongo masks 4\nunaccepted\n":         "ijongo masks 4\nunaccepted\n",
 		"ijongo masks 12\n":                    "ijongo masks 12\n",
 		"# ijongo masks 1\n":                   "# ijongo masks 1\n",
 	} {

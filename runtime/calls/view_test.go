@@ -144,7 +144,7 @@ func TestNamesOfMasks(t *testing.T) {
 	if got := root.Parts[0].Parts[0].Parts[0].Field; got != field {
 		t.Errorf("the field is %s, want %s", got, field)
 	}
-	const masks = `ijongo masks 3
+	const masks = `ijongo masks 4
 read Export
 read Drop
   read Exprot()

@@ -22,6 +22,8 @@ type Views struct {
 	File     string   `sum:"last"`                   // that has the masks, relative to the package
 	Unsaved  string   `json:",omitempty" sum:"last"` // why the masks that were learnt are not in it
 	Partial  bool     `json:",omitempty"`            // no masks could be learnt, so only texts and the existence of objects were compared in Fields
+
+	Unaccepted bool `json:",omitempty"` // Masks or Refusals were learnt, and nobody has accepted them
 }
 
 // A Change is what has happened between two views, as the line "views" of a scenario names it. "steps" are

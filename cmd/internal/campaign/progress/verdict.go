@@ -37,6 +37,7 @@ func AddVerdict(p *Progress, facts Facts) {
 	p.Unchecked = facts.Unchecked
 	doubtScenarios(p, facts)
 	doubtViews(p, facts)
+	doubtMasks(p)
 	doubtRunsSetAside(p, facts)
 	doubtOperations(p, facts)
 	doubtRealC(p)

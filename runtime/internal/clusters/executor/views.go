@@ -3,6 +3,7 @@
 package executor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,6 +22,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/secret"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -78,7 +80,7 @@ func (e *Executor) masksNote() string {
 		return "\nthe first runs check that no mask hides numbers that calls have sent, and update " + e.order.File + " (that takes as long as some 100 runs; commit the file)"
 	}
 	if e.masksText == nil {
-		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
+		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, accept it, and commit it)"
 	}
 	var note strings.Builder
 	for _, message := range view.Unknown(e.masksText, e.Views) {
@@ -193,7 +195,10 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 	if e.outdated != nil {
 		return e.reviseMasks(l)
 	}
-	text := l.Format()
+	text, err := e.withoutSecrets(l)
+	if err != nil {
+		return err
+	}
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("the masks that were learnt: %w", err)
 	}
@@ -205,6 +210,22 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 		e.unsaved = replaceFile(e.order.File, text)
 	}
 	return nil
+}
+
+// withoutSecrets returns the file of a learner's masks. The user will commit it, and it quotes the servers' answers.
+func (e *Executor) withoutSecrets(l *view.Learner) ([]byte, error) {
+	program, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	h := secret.NewHider(secret.Public(program))
+	for _, name := range e.host.Variables {
+		h.Add(name, os.Getenv(name))
+	}
+	for i, text := range l.Refusals { // a refusal has to remain a part of its error
+		l.Refusals[i] = cmp.Or(h.LongestPublic(text), text)
+	}
+	return []byte(h.Hide(string(l.Format()))), nil
 }
 
 // reviseMasks is adoptMasks for an outdated file.
@@ -258,6 +279,7 @@ func (e *Executor) takeViews() (err error) {
 		e.workloads = e.workloads.Plus(&wire.Workloads{Allowed: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
 	}
 	v := &wire.Views{Masks: e.order.Fields, Refusals: e.order.Refusals, Learnt: e.learnt, File: e.order.File, Partial: e.order.Unsure}
+	v.Unaccepted = e.order.AwaitAcceptance()
 	if e.viewed != nil && e.viewed.Made != 0 {
 		v.Runs, v.Methods, v.Fields = 1, e.viewed.Methods, e.viewed.Fields
 		for _, word := range e.viewed.Made.Names() {

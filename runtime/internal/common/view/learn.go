@@ -102,6 +102,8 @@ const preamble = `
 
 `
 
+const unaccepted = "unaccepted  # no search passes until you have read the lines below, and deleted this one\n\n"
+
 // Format returns the file of the masks, with the evidence for each.
 func (l *Learner) Format() []byte {
 	var lines [][2]string
@@ -124,6 +126,9 @@ func (l *Learner) Format() []byte {
 	}
 	var b strings.Builder
 	b.WriteString(header + "\n" + preamble)
+	if len(masks)+len(l.Refusals) > 0 {
+		b.WriteString(unaccepted)
+	}
 	for _, line := range lines {
 		fmt.Fprintf(&b, "%-*s  # %s\n", width, line[0], line[1])
 	}

@@ -20,10 +20,16 @@ type Masks struct {
 
 	// Unchecked has the lines "unchecked PATH": masks that may hide sent numbers. They apply after [Learner.Revise].
 	Unchecked []string `json:"-"`
+
+	// Unaccepted is the line "unaccepted", which the learner writes, and a person deletes after reading the file.
+	Unaccepted bool `json:"-"`
 }
 
+// AwaitAcceptance reports whether the masks leave out something that nobody has agreed to.
+func (m *Masks) AwaitAcceptance() bool { return m.Unaccepted && len(m.Fields)+len(m.Refusals) > 0 }
+
 // header is the first line of a file of masks.
-const header = "ijongo masks 3"
+const header = "ijongo masks 4"
 
 // A Filter says which parts of views are compared.
 type Filter struct {
@@ -128,6 +134,8 @@ func (m *Masks) add(words []string) (wrong string) {
 		m.Refusals = append(m.Refusals, text)
 	case len(words) == 1 && words[0] == "wide":
 		m.Wide = true
+	case len(words) == 1 && words[0] == "unaccepted":
+		m.Unaccepted = true
 	case len(words) == 2 && words[0] == "unchecked":
 		m.Unchecked = append(m.Unchecked, words[1])
 	case len(words) != 2 || words[0] != "mask" && words[0] != "read":

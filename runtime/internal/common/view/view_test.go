@@ -88,6 +88,9 @@ func learn(t *testing.T, l *Learner, run func(n int, r *Report)) (string, string
 	if err != nil {
 		t.Fatal(err)
 	}
+	if leavesOut := len(m.Fields)+len(m.Refusals) > 0; m.Unaccepted != leavesOut || m.AwaitAcceptance() != leavesOut {
+		t.Errorf("the line \"unaccepted\" has to come with the first mask:\n%s", l.Format())
+	}
 	return strings.Join(m.Fields, " "), string(l.Format())
 }
 
@@ -174,7 +177,7 @@ func TestRevise(t *testing.T) {
 		}
 	})
 	got := l.Revise([]byte(header + "\n" + limit + "unchecked" + rest))
-	want := "ijongo masks 3\n# Get().Limit is no longer masked, since calls have sent its values.\nmask" + rest
+	want := "ijongo masks 4\n# Get().Limit is no longer masked, since calls have sent its values.\nmask" + rest
 	if string(got) != want {
 		t.Errorf("got:\n%s", got)
 	}
@@ -251,7 +254,7 @@ func TestParseAsPeopleSaveIt(t *testing.T) {
 		strings.ReplaceAll(text, " ", "\t"), strings.TrimSpace(text), "# mine\n\n  " + text,
 	} {
 		m, err := Parse([]byte(variant))
-		if got := fmt.Sprint(m); err != nil || got != "{[GetTicket() Status.Boot] [Dump] [] true [Get().Hits]}" {
+		if got := fmt.Sprint(m); err != nil || got != "{[GetTicket() Status.Boot] [Dump] [] true [Get().Hits] false}" {
 			t.Errorf("got %s and %v from %.40q", got, err, variant)
 		}
 	}
@@ -262,13 +265,13 @@ func TestParseRefuses(t *testing.T) {
 		"":                                             "1:1: the file is empty",
 		"\xff\xfei\x00":                                "1:1: the text is not UTF-8",
 		"mask A.B":                                     "1:1: not a file of masks",
-		"ijongo masks 4":                               "1:1: masks of version 4",
-		"ijongo masks 3\nrefusal not leader":           "2:1: a refusal needs a part of the error's text in double quotes",
-		"ijongo masks 3\nrefusal \"\"":                 "2:1: a refusal needs",
-		"ijongo masks 3\n  mask A.B A.C":               `2:3: unexpected "mask A.B A.C"`,
-		"ijongo masks 3\nmask Uptime":                  `2:1: "Uptime" is no field`,
-		"ijongo masks 3\nmask Status.*":                `2:1: "Status.*" is no field`,
-		"ijongo masks 3\n<<<<<<< HEAD\nA.B":            "2:1: unexpected",
+		"ijongo masks 5":                               "1:1: masks of version 5",
+		"ijongo masks 4\nrefusal not leader":           "2:1: a refusal needs a part of the error's text in double quotes",
+		"ijongo masks 4\nrefusal \"\"":                 "2:1: a refusal needs",
+		"ijongo masks 4\n  mask A.B A.C":               `2:3: unexpected "mask A.B A.C"`,
+		"ijongo masks 4\nmask Uptime":                  `2:1: "Uptime" is no field`,
+		"ijongo masks 4\nmask Status.*":                `2:1: "Status.*" is no field`,
+		"ijongo masks 4\n<<<<<<< HEAD\nA.B":            "2:1: unexpected",
 		header + strings.Repeat("\nmask A.B", MaxSize): "more than 16384 bytes",
 	} {
 		if _, err := Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
