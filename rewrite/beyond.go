@@ -125,14 +125,16 @@ func (b *beyond) withMissingHalves() (paths []string) {
 	return paths
 }
 
-// possibleWriters returns the packages that may write a watched field for which the plan has found no write.
+// possibleWriters returns the packages that may write a watched field for which the plan has found no write, and
+// all that can write the field of a check.
 func (b *beyond) possibleWriters() (paths []string) {
 	for _, w := range b.prog.watches {
-		if w.writes > 0 {
+		needsAll := w.check && !w.inTest && w.field().IsExported()
+		if w.writes > 0 && !needsAll {
 			continue
 		}
 		mayWrite := func(p *packages.Package) bool {
-			return p.Imports[w.pkg.PkgPath] != nil && anyMatches(p.GoFiles, w.mention())
+			return p.Imports[w.pkg.PkgPath] != nil && (needsAll || anyMatches(p.GoFiles, w.mention()))
 		}
 		paths = append(paths, b.find(mayWrite)...)
 	}

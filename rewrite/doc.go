@@ -15,6 +15,7 @@
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
 //	suspicion    the stages of a seq of places, as the runtime matches them
+//	escape       how the field of a check may be written without its watch
 //	antithesis   what the calls of the Antithesis SDK become
 //	dictionary   the words that an input may have to contain
 //	determine    what replaces random numbers, map order and the clock

@@ -1,27 +1,45 @@
 package rewrite
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/token"
 	"go/types"
+	"maps"
 	"slices"
+	"strings"
 
-	"golang.org/x/tools/go/types/typeutil"
+	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/escape"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
-// This file warns of the code after which a watched field may be written without being named.
+// This file reports the code after which a watched field may be written without a call of its watch.
 
-// escape warns of a pointer to a field or to a part of it: what is written
+// missed returns the warning for a write that some watches miss. If one is a check, it is an error.
+func (prog *program) missed(pos token.Position, what string, missing ...*watch) *annot.Error {
+	e := &annot.Error{Pos: pos, Warning: true, Msg: what}
+	for _, t := range missing {
+		if t.check && prog.editable(t.pos.Filename) {
+			e.Warning = false
+			e.Hint = fmt.Sprintf("the check at %s has to see every write: move it into a function", t.pos)
+		}
+	}
+	return e
+}
+
+// addressed warns of a pointer to a field or to a part of it: what is written
 // through it goes unseen.
-func (w *writer) escape(e ast.Expr, pos token.Pos, how string) {
+func (w *writer) addressed(e ast.Expr, pos token.Pos, how string) {
 	var missing []*watch
 	for _, t := range w.targets(ast.Unparen(e)) {
 		if t.base != ast.Unparen(e) { // the struct as a whole is no field
 			missing = append(missing, t.watch)
+			w.handle(t.watch, e)
 		}
 	}
 	if len(missing) > 0 {
@@ -40,63 +58,56 @@ func (w *writer) implicitAddress(call *ast.CallExpr) {
 		return
 	}
 	if fn, ok := s.Obj().(*types.Func); ok && gocode.Is[*types.Pointer](fn.Signature().Recv().Type()) {
-		w.escape(x.X, x.Pos(), "a method is called with the address of %s: its writes are not seen")
+		w.addressed(x.X, x.Pos(), "a method is called with the address of %s: its writes are not seen")
 	}
 }
 
-// checks returns the watches that can fail a run. Only they are worth a fault for a conversion or a decoder, which
-// mostly fill a new value: a watch that guides the search still sees its later writes.
-func (w *writer) checks() []*watch {
-	return ordered.Filter(w.watches, func(t *watch) bool { return t.check })
-}
-
-// conversion warns if a watched struct gets its fields from another type, or shares them with one:
-//
-//	node(plain{term: 1})
-//	(*plain)(n).term = 1
-func (w *writer) conversion(call *ast.CallExpr) {
-	if !w.info.Types[call.Fun].IsType() || w.info.Types[call.Args[0]].IsNil() {
-		return
+// refuseEscapes reports all other ways in which the field of a check may be written. A watch that only guides the search
+// is not worth that, because it still sees the later writes.
+func (prog *program) refuseEscapes(fields map[*watch]*escape.Field) (errs annot.Errors) {
+	checks := ordered.Filter(prog.watches, func(w *watch) bool { return w.check })
+	if len(checks) == 0 {
+		return nil
 	}
-	from, to := w.info.TypeOf(call.Args[0]), w.info.TypeOf(call)
-	missing := ordered.Filter(w.checks(), func(t *watch) bool {
-		isFrom, isTo := t.is(gocode.Deref(from)), t.is(gocode.Deref(to))
-		sharesFields := gocode.Is[*types.Pointer](from) && gocode.Is[*types.Pointer](to)
-		return isTo && !isFrom || isFrom && !isTo && sharesFields
-	})
-	if len(missing) > 0 {
-		w.warn(call.Pos(), fmt.Sprintf("%s is converted to or from another type: writes to the fields of that type are not seen", missing[0].typ), missing...)
+	prog.couple(prog.annotatable()...) // any of them may pass a value on
+	typed := ordered.Filter(prog.annotatable(), func(p *pkg) bool { return !p.isRestored })
+	code := escape.New(prog.Fset, loadedOf(typed), prog.describeLibraries())
+	files := map[*token.File]*file{}
+	for _, f := range filesOf(typed) {
+		files[prog.Fset.File(f.typed().FileStart)] = f
 	}
-}
-
-// decoding warns of a call such as json.Unmarshal, which sets exported fields by reflection.
-func (w *writer) decoding(call *ast.CallExpr) {
-	fn, ok := typeutil.Callee(w.info, call).(*types.Func)
-	if !ok {
-		return
-	}
-	for _, arg := range gocode.DecodedInto(fn, call) {
-		missing := ordered.Filter(w.checks(), func(t *watch) bool {
-			return slices.ContainsFunc(t.fields, token.IsExported) && t.isDecodedWith(w.info.TypeOf(arg), map[types.Type]bool{})
-		})
-		if len(missing) > 0 {
-			w.warn(arg.Pos(), fmt.Sprintf("a watched field of %s is decoded by reflection: that write is not seen", missing[0].typ), missing...)
+	for _, w := range checks {
+		for _, e := range code.Escapes(fields[w]) {
+			switch f := files[prog.Fset.File(e.Pos)]; {
+			case f == nil:
+				errs = append(errs, prog.missed(w.pos, e.What, w))
+			case isTestFile(f.name) && !w.inTest, f.cgo == nil && f.excluded(e.Pos):
+			default:
+				errs = append(errs, prog.missed(prog.Fset.PositionFor(e.Pos, f.cgo != nil), e.What, w))
+			}
 		}
 	}
+	return errs
 }
 
-// isDecodedWith reports whether reflection can get from a value of type t to the watched struct.
-func (watch *watch) isDecodedWith(t types.Type, seen map[types.Type]bool) bool {
-	if seen[t] {
-		return false
+// describeLibraries describes the packages that are not instrumented.
+func (prog *program) describeLibraries() escape.Libraries {
+	if prog.Alone { // nothing is known of them
+		return func(path string) escape.Library {
+			isStandard := !strings.Contains(strings.Split(path, "/")[0], ".") && !strings.HasPrefix(path+"/", prog.Main.Path+"/")
+			return escape.Library{IsStandard: isStandard, IsTrusted: !isStandard}
+		}
 	}
-	seen[t] = true
-	switch u := t.Underlying().(type) {
-	case *types.Struct:
-		leadsThere := func(f *types.Var) bool { return (f.Exported() || f.Embedded()) && watch.isDecodedWith(f.Type(), seen) }
-		return watch.is(t) || slices.ContainsFunc(slices.Collect(u.Fields()), leadsThere)
-	case interface{ Elem() types.Type }:
-		return watch.isDecodedWith(u.Elem(), seen)
+	known := map[string]escape.Library{}
+	for _, p := range slices.SortedFunc(maps.Values(prog.checker.byID), compareIDs) {
+		if _, ok := known[p.PkgPath]; !ok { // the variants for tests come later
+			known[p.PkgPath] = libraryOf(p)
+		}
 	}
-	return false
+	return func(path string) escape.Library { return known[path] }
+}
+
+func libraryOf(p *packages.Package) escape.Library {
+	imports := ordered.Map(slices.Collect(maps.Values(p.Imports)), func(q *packages.Package) string { return cmp.Or(q.PkgPath, q.ID) })
+	return escape.Library{IsStandard: p.Module == nil, IsTrusted: inRuntime(p), Imports: imports}
 }

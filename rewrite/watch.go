@@ -116,7 +116,11 @@ func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt s
 	p.watches++
 	watch.call = p.exported() + watch.base()
 	prog.watches = append(prog.watches, watch)
-	w.file.Insert(w.file.tok.Offset(w.decl.End()), watch.declaration(recv, stmt))
+	text := watch.declaration(recv, stmt)
+	if check {
+		text += watch.decoder(w.object().Type().Underlying().(*types.Struct))
+	}
+	w.file.Insert(w.file.tok.Offset(w.decl.End()), text)
 }
 
 // Unseen returns how many writes to a field of a type its watches cannot follow. Each is a warning.
@@ -140,7 +144,11 @@ func (p *pkg) links() []*watch {
 // link declares the names of a watch in another package.
 func (watch *watch) link() string {
 	from := "ijongo_for" + watch.alias() + "." + watch.call
-	return fmt.Sprintf("\nvar ijongo_%[1]s, ijongo_%[1]snew = %[2]s, %[2]snew\n\ntype ijongo_%[1]sT = %[2]sT\n", watch.alias(), from)
+	text := fmt.Sprintf("\nvar ijongo_%[1]s, ijongo_%[1]snew = %[2]s, %[2]snew\n\ntype ijongo_%[1]sT = %[2]sT\n", watch.alias(), from)
+	if watch.check {
+		text += fmt.Sprintf("\nvar ijongo_%sdecode = %sdecode\n", watch.alias(), from)
+	}
+	return text
 }
 
 // receiver is what the methods of a type call it, or a name that is free.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/escape"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -22,9 +23,13 @@ func (prog *program) planWrites() annot.Errors {
 		prog.coupleUsers(w.pkg, ordered.Filter(prog.annotatable(), func(p *pkg) bool { return w.inTest == (p.ForTest != "") }))
 	}
 	var errs annot.Errors
+	fields := map[*watch]*escape.Field{}
+	for _, w := range prog.watches {
+		fields[w] = w.field()
+	}
 	for _, f := range filesOf(prog.annotatable()) {
-		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo, watches: prog.watchesIn(f)}
-		if f.skipped != "" || len(w.watches) == 0 {
+		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo, watches: prog.watchesIn(f), fields: fields}
+		if len(w.watches) == 0 {
 			continue
 		}
 		if f.cgo != nil {
@@ -40,13 +45,14 @@ func (prog *program) planWrites() annot.Errors {
 			errs = append(errs, &annot.Error{Pos: w.pos, Warning: true, Check: w.check, Hint: "is the package that writes it instrumented?", Msg: "no write to the field is seen: the watch never runs"})
 		}
 	}
-	return errs
+	return append(errs, prog.refuseEscapes(fields)...)
 }
 
 // watchesIn returns the watches that the writes of a file call. A test may put the code under test into
-// any state, so a test file calls only the watches of the types that test files declare.
+// any state, so a test file calls only the watches of the types that test files declare. A file that is skipped still
+// calls the checks.
 func (prog *program) watchesIn(f *file) []*watch {
-	return ordered.Filter(prog.watches, func(w *watch) bool { return w.inTest == isTestFile(f.name) })
+	return ordered.Filter(prog.watches, func(w *watch) bool { return w.inTest == isTestFile(f.name) && (f.skipped == "" || w.check) })
 }
 
 // writer looks for the writes of one file:
@@ -61,33 +67,37 @@ type writer struct {
 	file    *file
 	info    *types.Info
 	watches []*watch
-	stored  map[*ast.CompositeLit]bool // whole structs that a statement stores
+	fields  map[*watch]*escape.Field       // with the writes that have been dealt with
+	stored  map[*ast.CompositeLit][]*watch // whole structs that a statement stores, and the watches that it calls
 	errs    annot.Errors
 }
 
-// warn reports a write that some watches miss. If one is a check, that is an error.
+// warn reports a write that some watches miss, unless the user has excluded its code.
 func (w *writer) warn(pos token.Pos, what string, missing ...*watch) {
-	e := &annot.Error{Pos: w.file.tok.PositionFor(pos, false), Warning: true, Msg: what}
-	for _, t := range missing {
-		if t.check && w.prog.editable(t.pos.Filename) {
-			e.Warning = false
-			e.Hint = fmt.Sprintf("the check at %s has to see every write: move it into a function", t.pos)
-		}
+	if !w.file.excluded(pos) {
+		w.errs = append(w.errs, w.prog.missed(w.file.tok.PositionFor(pos, false), what, missing...))
 	}
-	w.errs = append(w.errs, e)
 }
 
-// walk visits the nodes of the file that are not excluded.
+// handle notes that the writes in a node call a watch, or are reported.
+func (w *writer) handle(t *watch, n ast.Node) {
+	w.fields[t].Handled = append(w.fields[t].Handled, escape.Span{From: n.Pos(), To: n.End()})
+}
+
+// walk visits the nodes of the file. Those that are excluded call only the checks.
 func (w *writer) walk() {
-	w.stored = map[*ast.CompositeLit]bool{}
+	w.stored = map[*ast.CompositeLit][]*watch{}
+	all, checks := w.watches, ordered.Filter(w.watches, func(t *watch) bool { return t.check })
 	ast.PreorderStack(w.file.ast, nil, func(n ast.Node, parents []ast.Node) bool {
-		if !w.file.excluded(n.Pos()) {
-			w.node(n, parents)
+		if w.watches = all; w.file.excluded(n.Pos()) {
+			w.watches = checks
 		}
+		w.node(n, parents)
 		return true
 	})
 }
 
+// node deals with the writes that it knows. For a check, package escape reports all others.
 func (w *writer) node(n ast.Node, parents []ast.Node) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
@@ -104,16 +114,15 @@ func (w *writer) node(n ast.Node, parents []ast.Node) {
 		w.literal(n, parents)
 	case *ast.UnaryExpr:
 		if n.Op == token.AND {
-			w.escape(n.X, n.Pos(), "the address of %s is taken: writes through it are not seen")
+			w.addressed(n.X, n.Pos(), "the address of %s is taken: writes through it are not seen")
 		}
 	case *ast.SliceExpr:
 		if gocode.Is[*types.Array](w.info.TypeOf(n.X)) {
-			w.escape(n.X, n.Pos(), "%s is sliced: writes to the slice are not seen")
+			w.addressed(n.X, n.Pos(), "%s is sliced: writes to the slice are not seen")
 		}
 	case *ast.CallExpr:
 		w.implicitAddress(n)
-		w.conversion(n)
-		w.decoding(n)
+		w.decoding(n, parents)
 	}
 }
 
@@ -134,6 +143,8 @@ func (w *writer) targets(e ast.Expr) (list []target) {
 		for _, watch := range w.watches {
 			if watch.is(t) {
 				list = append(list, target{watch: watch, base: e})
+			} else if watch.check {
+				list = append(list, w.parts(watch, e)...)
 			}
 		}
 	}
@@ -156,11 +167,31 @@ func (w *writer) targets(e ast.Expr) (list []target) {
 	}
 }
 
-// is reports whether t is the struct type that is watched. Another load of the
-// package has other objects.
+// parts finds the watched structs that are replaced by a store of the larger struct e. A local variable or an element
+// of a map only gets a copy, as it would by :=.
+func (w *writer) parts(watch *watch, e ast.Expr) (list []target) {
+	id, isName := ast.Unparen(e).(*ast.Ident)
+	if isName && w.info.ObjectOf(id).Parent() != w.file.pkg.Types.Scope() || w.inMap(e) {
+		return nil
+	}
+	// The package that hides a part has made its value, so this is a copy too.
+	canName := func(f *types.Var) bool { return fieldPath{f}.isSpelledIn(w.file.pkg) }
+	if w.file.pkg == watch.pkg || w.file.pkg.Imports[watch.pkg.PkgPath] != nil {
+		for _, path := range watch.pathsIn(w.info.TypeOf(e), canName) {
+			list = append(list, target{watch: watch, base: e, path: path.String()})
+		}
+	}
+	return list
+}
+
+// field returns what package escape needs to know of a watch.
+func (watch *watch) field() *escape.Field {
+	return &escape.Field{Package: watch.pkg.PkgPath, Type: watch.typ, Names: watch.fields}
+}
+
+// is reports whether t is the struct type that is watched.
 func (watch *watch) is(t types.Type) bool {
-	named, ok := types.Unalias(t).(*types.Named)
-	return ok && named.Obj().Name() == watch.typ && named.Obj().Pkg() != nil && named.Obj().Pkg().Path() == watch.pkg.PkgPath
+	return watch.field().IsOf(t)
 }
 
 // selected finds the watches of a field, through the embedded ones that lead
@@ -199,6 +230,7 @@ func (w *writer) assignment(s ast.Stmt, lhs, rhs []ast.Expr, parents []ast.Node)
 	var called []*watch
 	for i, e := range lhs {
 		for _, t := range w.targets(e) {
+			w.handle(t.watch, e)
 			var lit *ast.CompositeLit
 			if t.base == e && len(lhs) == len(rhs) {
 				lit, _ = ast.Unparen(rhs[i]).(*ast.CompositeLit)
@@ -209,7 +241,7 @@ func (w *writer) assignment(s ast.Stmt, lhs, rhs []ast.Expr, parents []ast.Node)
 			called = append(called, t.watch)
 			call := w.call(t, e.Pos(), lhs)
 			if calls += call; call != "" && lit != nil {
-				w.stored[lit] = true
+				w.stored[lit] = append(w.stored[lit], t.watch)
 			}
 		}
 	}
@@ -247,6 +279,7 @@ func (w *writer) ranged(s *ast.RangeStmt) {
 	calls := ""
 	for _, e := range lhs {
 		for _, t := range w.targets(e) {
+			w.handle(t.watch, e)
 			calls += w.call(t, e.Pos(), lhs)
 		}
 	}
@@ -305,7 +338,11 @@ func (w *writer) call(t target, at token.Pos, lhs []ast.Expr) string {
 		return ""
 	}
 	t.writes++
-	arg := w.file.text(t.base) + t.path
+	arg := w.file.text(t.base)
+	if _, isIndirection := t.base.(*ast.StarExpr); isIndirection && t.path != "" {
+		arg = "(" + arg + ")"
+	}
+	arg += t.path
 	if !t.ptr {
 		arg = "&(" + arg + ")"
 	}
@@ -328,68 +365,4 @@ func (w *writer) watchName(t *watch, at token.Pos) string {
 	}
 	p.linked[t] = true
 	return p.Prefix + t.alias()
-}
-
-// literal calls the watches of the fields that a composite literal sets: it
-// becomes the argument of a function that returns it.
-func (w *writer) literal(lit *ast.CompositeLit, parents []ast.Node) {
-	t := w.info.TypeOf(lit)
-	if t == nil || w.stored[lit] || len(lit.Elts) == 0 {
-		return
-	}
-	elidedPointer := false
-	if p, ok := t.Underlying().(*types.Pointer); ok && lit.Type == nil {
-		t, elidedPointer = p.Elem(), true
-	}
-	found := ordered.Filter(w.watches, func(watch *watch) bool { return watch.is(t) && watch.setBy(lit) })
-	if len(found) == 0 {
-		return
-	}
-	if gocode.EnclosingFunc(parents) == nil {
-		// A call would take part in the order of initialisation.
-		w.warn(lit.Pos(), "the watch does not see this literal: it initialises the package", found...)
-		return
-	}
-	w.wrap(lit, found, elidedPointer)
-}
-
-// wrap hands the address of a literal to the watches: T{…} becomes
-// (*watch(&T{…})), and of an elided &T the star is left out.
-func (w *writer) wrap(lit *ast.CompositeLit, found []*watch, elidedPointer bool) {
-	open, end := "(*", ""
-	if elidedPointer {
-		open = "("
-	}
-	for _, t := range found {
-		name := w.watchName(t, lit.Pos())
-		if name == "" {
-			return
-		}
-		open += name + "new("
-		end += ")"
-	}
-	open += "&"
-	if lit.Type == nil {
-		open += w.watchName(found[0], lit.Pos()) + "T"
-	}
-	for _, t := range found {
-		t.writes++
-	}
-	w.file.Insert(w.file.tok.Offset(lit.Pos()), open)
-	// In front of the calls after a statement that ends here.
-	w.file.InsertFirst(w.file.tok.Offset(lit.End()), end+")")
-}
-
-// setBy reports whether a literal gives a field of the watch a value.
-func (watch *watch) setBy(lit *ast.CompositeLit) bool {
-	for _, e := range lit.Elts {
-		kv, ok := e.(*ast.KeyValueExpr)
-		if !ok {
-			return true // it gives all fields a value
-		}
-		if id, ok := kv.Key.(*ast.Ident); ok && slices.Contains(watch.fields, id.Name) {
-			return true
-		}
-	}
-	return false
 }

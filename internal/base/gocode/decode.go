@@ -8,18 +8,26 @@ import (
 	"strings"
 )
 
-// decoder matches the name of a function that fills its last parameter by reflection, if that has the type any.
 var decoder = regexp.MustCompile(`^(Decode|Read|Unmarshal|Scan|[FS]scan)`)
 
-// DecodedInto returns the arguments that a call of a function such as json.Unmarshal fills.
+// IsDecoder reports whether the name of a function says that it fills one of its arguments.
+func IsDecoder(name string) bool { return decoder.MatchString(name) }
+
+// DecodedInto returns the arguments that a call of a function such as json.Unmarshal fills: those for its last
+// parameter of the type any. Options may follow that.
 func DecodedInto(fn *types.Func, call *ast.CallExpr) []ast.Expr {
+	if !IsDecoder(fn.Name()) {
+		return nil
+	}
 	params := fn.Signature().Params()
-	last := params.Len() - 1
-	if last < 0 || last >= len(call.Args) || !decoder.MatchString(fn.Name()) {
-		return nil
+	for i := min(params.Len(), len(call.Args)) - 1; i >= 0; i-- {
+		if !slices.Contains([]string{"any", "interface{}"}, strings.TrimPrefix(params.At(i).Type().String(), "[]")) {
+			continue
+		}
+		if i == params.Len()-1 {
+			return call.Args[i:]
+		}
+		return call.Args[i : i+1]
 	}
-	if !slices.Contains([]string{"any", "interface{}"}, strings.TrimPrefix(params.At(last).Type().String(), "[]")) {
-		return nil
-	}
-	return call.Args[last:]
+	return nil
 }

@@ -32,6 +32,12 @@ func (p *Package) written(n ast.Node) (list []target) {
 		}
 	case *ast.IncDecStmt:
 		list = append(list, target{n.X, false})
+	case *ast.RangeStmt:
+		for _, x := range []ast.Expr{n.Key, n.Value} {
+			if x != nil && n.Tok == token.ASSIGN {
+				list = append(list, target{x, false})
+			}
+		}
 	case *ast.SendStmt:
 		list = append(list, target{n.Chan, true})
 	case *ast.CallExpr:
@@ -56,7 +62,7 @@ var (
 // writtenOperands returns the receiver and the arguments that a call writes.
 func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 	operands := call.Args
-	if sel, ok := ast.Unparen(call.Fun).(*ast.SelectorExpr); ok && p.Info.Selections[sel] != nil && p.Info.Selections[sel].Kind() == types.MethodVal {
+	if sel, ok := withoutTypeArguments(call.Fun).(*ast.SelectorExpr); ok && p.Info.Selections[sel] != nil && p.Info.Selections[sel].Kind() == types.MethodVal {
 		operands = slices.Concat([]ast.Expr{sel.X}, operands)
 	}
 	switch callee := typeutil.Callee(p.Info, call).(type) {
@@ -83,6 +89,18 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 		}
 	}
 	return list
+}
+
+// withoutTypeArguments returns the x.M of a generic method x.M[int].
+func withoutTypeArguments(fun ast.Expr) ast.Expr {
+	switch x := ast.Unparen(fun).(type) {
+	case *ast.IndexExpr:
+		return ast.Unparen(x.X)
+	case *ast.IndexListExpr:
+		return ast.Unparen(x.X)
+	default:
+		return x
+	}
 }
 
 // mayMutate guesses by its name whether a function whose body is unknown writes its first operand.

@@ -108,11 +108,15 @@ func (r reader) function(fn *types.Func) bool {
 }
 
 // reads reports whether a node by itself only reads. What could run for ever
-// or end the program is no reading either.
+// or end the program is no reading either, nor is a kind of node that is not listed.
 func (r reader) reads(n ast.Node) bool {
 	switch n := n.(type) {
-	case *ast.GoStmt, *ast.DeferStmt, *ast.SendStmt, *ast.SelectStmt, *ast.FuncLit, *ast.LabeledStmt:
-		return false
+	case nil, *ast.Ident, *ast.BasicLit, *ast.CompositeLit, *ast.KeyValueExpr, *ast.ParenExpr, *ast.SelectorExpr, *ast.StarExpr,
+		*ast.IndexExpr, *ast.IndexListExpr, *ast.SliceExpr, *ast.TypeAssertExpr, *ast.BinaryExpr, *ast.Ellipsis,
+		*ast.ArrayType, *ast.StructType, *ast.FuncType, *ast.InterfaceType, *ast.MapType, *ast.ChanType, *ast.Field, *ast.FieldList,
+		*ast.BlockStmt, *ast.EmptyStmt, *ast.ExprStmt, *ast.ReturnStmt, *ast.BranchStmt, *ast.IfStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt,
+		*ast.CaseClause, *ast.DeclStmt, *ast.GenDecl, *ast.ValueSpec, *ast.TypeSpec, *ast.Comment, *ast.CommentGroup:
+		return true
 	case *ast.ForStmt:
 		return n.Cond != nil
 	case *ast.UnaryExpr:
@@ -128,7 +132,7 @@ func (r reader) reads(n ast.Node) bool {
 		ch := gocode.Is[*types.Chan](r.info.TypeOf(n.X))
 		return !fn && !ch && (n.Key == nil || !r.notOwn(n.Key)) && (n.Value == nil || !r.notOwn(n.Value))
 	}
-	return true
+	return false
 }
 
 // notOwn reports whether assigning to e writes anything but a variable of the

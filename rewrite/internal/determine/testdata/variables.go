@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"container/list"
 	"encoding/binary"
+	"encoding/json/v2"
 	"io"
 	"log"
 	"maps"
@@ -119,6 +120,15 @@ func writesOnce() {
 
 func fill()      { fillAt(0) }
 func fillAt(int) { items[0] = 1 } // want items?
+
+func (r *registry) forget[K any]() { r.n = 0 }
+
+func otherForms(text []byte) {
+	json.Unmarshal(text, pointer, json.Deterministic(true)) // want pointer
+	pointer.forget[int]()                                   // want pointer
+	for count = range 3 {                                   // want count
+	}
+}
 
 func reads() {
 	_ = read(&count) + table[1] + pointer.Next() + store.Get() + int(last.Load())
