@@ -1,3 +1,5 @@
+//go:build go1.27
+
 // Package testhost decides what becomes of a test whose host lacks something, such as a program or namespaces.
 // On a contributor's machine the test is skipped. In CI it fails, so that a pass means the same on every machine.
 //
