@@ -2,23 +2,14 @@ package rewrite
 
 import (
 	"fmt"
-	"go/ast"
 	"go/token"
-	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // This file plans the probes by which a search counts the runs that reach each changed block; see [ijon.BlockProbe].
-
-// takesProbes reports whether the changes of a file get probes.
-func (prog *program) takesProbes(f *file) bool {
-	isHarness := slices.ContainsFunc(f.ast.Imports, isForHarnesses)
-	return f.skipped == "" && !ast.IsGenerated(f.ast) && !isHarness && prog.links(f.pkg.PkgPath)
-}
 
 // A changedBlock is what the probes of one block have in common.
 type changedBlock struct {
@@ -26,70 +17,50 @@ type changedBlock struct {
 	place string    // as in "kv.(*store).put: return err #2"
 }
 
-// planBlocks plans the probes of some files. A changed constant or variable is one block, with a probe at each use.
-func (prog *program) planBlocks(files []changedFile) error {
+// plan plans the blocks of some files, and those of the changes that are in no Go code.
+func (b *blockPlan) plan(files []changedFile) error {
 	for _, f := range files {
-		for _, b := range f.Blocks {
-			block := changedBlock{b.Start, fmt.Sprintf("%s.%s: %s", f.pkg.Name, b.Func, b.Text)}
-			end := b.Start
-			if b.First != b.Last {
-				end = b.End
-				if err := prog.planProbe(f.file, block, b.First, b.Start, ijon.BlockBegins); err != nil {
-					return err
-				}
-			}
-			if err := prog.planProbe(f.file, block, b.Last, end, ""); err != nil {
-				return err
-			}
+		if err := b.planFile(f); err != nil {
+			return err
 		}
-		for _, id := range f.Values {
-			if err := prog.planUses(f.file, id); err != nil {
-				return err
-			}
+	}
+	if set := b.prog.cfg.Before; set != nil {
+		for _, u := range set.Unseen {
+			b.planUnseenFile(u)
 		}
 	}
 	return nil
 }
 
-// planUses plans the probes of a constant or variable that a file declares. They are also at the uses of what its
-// package derives from it.
-func (prog *program) planUses(declaring *file, name *ast.Ident) error {
-	block, own := changedBlock{name.Pos(), declaring.pkg.Name + "." + name.Name}, declaring.pkg
-	prog.coupleUsers(own, prog.pkgs)
-	names := map[string]bool{name.Name: true}
-	isUseIn := func(p *pkg) func(*ast.Ident) bool {
-		return func(id *ast.Ident) bool {
-			o := p.TypesInfo.Uses[id]
-			isGlobal := o != nil && o.Pkg() != nil && o.Parent() == o.Pkg().Scope()
-			return names[id.Name] && isGlobal && o.Pkg().Path() == own.PkgPath
-		}
-	}
-	for known := 0; known < len(names); {
-		known = len(names)
-		for _, f := range own.files {
-			for _, spec := range gocode.Specs[*ast.ValueSpec](f.ast) {
-				if change.Mentions(spec, isUseIn(own), false) {
-					for _, id := range spec.Names {
-						names[id.Name] = true
-					}
-				}
+// planFile plans the blocks of a file.
+func (b *blockPlan) planFile(f changedFile) error {
+	for _, changed := range f.Blocks {
+		if f.skipped != "" || f.excluded(changed.Last.Pos) {
+			if !f.isAim {
+				b.planLeftOut(f.file, changed)
 			}
-			for _, spec := range gocode.Specs[*ast.TypeSpec](f.ast) {
-				if change.Mentions(spec, isUseIn(own), false) {
-					names[spec.Name.Name] = true
-				}
-			}
-		}
-	}
-	for _, f := range filesOf(prog.pkgs) {
-		if !prog.takesProbes(f) {
 			continue
 		}
-		for _, probe := range change.Uses(prog.Fset, f.ast, f.Src, isUseIn(f.pkg)) {
-			probe.If = "" // all probes of a block are one annotation
-			if err := prog.planProbe(f, block, probe, name.Pos(), ""); err != nil {
+		block := changedBlock{changed.Start, fmt.Sprintf("%s.%s: %s", f.pkg.Name, changed.Func, changed.Text)}
+		end := changed.Start
+		if changed.First != changed.Last {
+			end = changed.End
+			if err := b.prog.planProbe(f.file, block, changed.First, changed.Start, ijon.BlockBegins); err != nil {
 				return err
 			}
+		}
+		if err := b.prog.planProbe(f.file, block, changed.Last, end, ""); err != nil {
+			return err
+		}
+	}
+	for _, d := range f.Declarations {
+		if err := b.planDeclaration(f.pkg, d); err != nil {
+			return err
+		}
+	}
+	for _, l := range f.Limits {
+		if f.skipped == "" {
+			b.addLimit(f.pkg, l)
 		}
 	}
 	return nil
@@ -97,11 +68,25 @@ func (prog *program) planUses(declaring *file, name *ast.Ident) error {
 
 // planProbe plans one probe. Reports show it at a position of the block, and its name ends with a suffix.
 func (prog *program) planProbe(f *file, b changedBlock, probe change.Probe, shown token.Pos, suffix string) error {
-	if f.excluded(probe.Pos) {
-		return nil
+	stmt, err := prog.probeStatement(f, b, probe, shown, suffix)
+	if err != nil {
+		return err
 	}
+	switch {
+	case probe.WhenFalse:
+		f.enclose(probe.Condition, "((", ") || "+f.asZero(stmt)+" != 0)")
+	case probe.Condition != nil:
+		f.precede(probe.Condition, stmt)
+	default:
+		f.Insert(f.tok.Offset(probe.Pos), "; "+stmt+"; ")
+	}
+	return nil
+}
+
+// probeStatement returns the statement of a probe, which the caller inserts.
+func (prog *program) probeStatement(f *file, b changedBlock, probe change.Probe, shown token.Pos, suffix string) (string, error) {
 	if len(prog.annotations.list) >= mostWithChanges {
-		return fmt.Errorf("%s: the program and its changed blocks need more than %d annotations (compare with a nearer base, or leave out packages with -skip)",
+		return "", fmt.Errorf("%s: the program and its changed blocks need more than %d annotations (compare with a nearer base, or leave out packages with -skip)",
 			prog.Fset.Position(b.pos), mostWithChanges)
 	}
 	d := &annot.Directive{
@@ -115,17 +100,9 @@ func (prog *program) planProbe(f *file, b changedBlock, probe change.Probe, show
 	}
 	stmt, errs := prog.statement(f, at, d, 1, false)
 	if len(errs) > 0 {
-		return fmt.Errorf("cannot count the runs of a changed block (leave out its file with -skip): %w", errs)
+		return "", fmt.Errorf("cannot count the runs of a changed block (leave out its file with -skip): %w", errs)
 	}
 	a := prog.annotations.list[prog.annotations.ids[stateKey(f.pkg.PkgPath, d.Name)]]
 	a.Code = append(a.Code[:len(a.Pos)-1], prog.At(prog.Fset.PositionFor(probe.Pos, false)))
-	switch {
-	case probe.WhenFalse:
-		f.enclose(probe.Condition, "((", ") || "+f.asZero(stmt)+" != 0)")
-	case probe.Condition != nil:
-		f.precede(probe.Condition, stmt)
-	default:
-		f.Insert(f.tok.Offset(probe.Pos), "; "+stmt+"; ")
-	}
-	return nil
+	return stmt, nil
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/tools/go/packages"
+
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -40,14 +42,7 @@ type changedFile struct {
 // The second one says that old and new code differ, if the old condition only reads. A harness of nodes gets
 // a namedPlace instead of the first.
 func (prog *program) planChanges() error {
-	prog.couple(ordered.Filter(prog.pkgs, func(p *pkg) bool { return slices.ContainsFunc(p.GoFiles, prog.cfg.Before.Has) })...)
-	var all []changedFile
-	for _, f := range filesOf(prog.pkgs) {
-		if prog.cfg.Before.Has(f.name) && prog.takesProbes(f) {
-			all = append(all, changedFile{f, prog.cfg.Before.Find(f.name, prog.Fset, f.ast, f.Src), false})
-		}
-	}
-	all = append(all, prog.uncoveredMethods()...)
+	all := prog.findChanges()
 	for _, name := range prog.cfg.Aims {
 		if aim, err := prog.findAim(name); err == nil {
 			all = append(all, aim)
@@ -55,15 +50,16 @@ func (prog *program) planChanges() error {
 			return err
 		}
 	}
+	blocks := newBlockPlan(prog)
 	if !prog.cfg.Mutants {
-		if err := prog.planBlocks(all); err != nil {
+		if err := blocks.plan(all); err != nil {
 			return err
 		}
 	}
 	for _, f := range all {
 		for _, c := range f.Changes {
 			switch {
-			case f.cgo != nil || len(prog.annotations.list) >= mostWithChanges:
+			case f.skipped != "" || f.cgo != nil || len(prog.annotations.list) >= mostWithChanges:
 			case f.isAim:
 				prog.planChange(f.file, c, "")
 			default:
@@ -71,19 +67,43 @@ func (prog *program) planChanges() error {
 			}
 		}
 	}
-	return nil
+	return blocks.planLimits()
 }
 
-// uncoveredMethods returns, as if they were new, the methods of embedded fields that calls now reach because a method
-// of the same name has been removed.
-func (prog *program) uncoveredMethods() (all []changedFile) {
-	seen := map[*ast.FuncDecl]bool{}
-	for _, p := range prog.pkgs {
-		for _, m := range prog.cfg.Before.RemovedMethods(p.Folder) {
+// touches reports whether a change is in what a package compiles or embeds. The set may be nil.
+func touches(set *change.Set, p *packages.Package) bool { return set.Touches(p.Dir, p.EmbedPatterns) }
+
+// findChanges compares the linked files with the base, apart from those of the harness.
+func (prog *program) findChanges() (all []changedFile) {
+	set := prog.cfg.Before
+	if set == nil {
+		return nil
+	}
+	linked := ordered.Filter(prog.pkgs, func(p *pkg) bool { return prog.links(p.PkgPath) })
+	for _, p := range linked {
+		if set.HasLostNames(p.Dir) {
+			prog.couple(prog.pkgs...)
+		} else if touches(set, p.Package.Package) {
 			prog.couple(p)
-			if f, fn := prog.promoted(p, m); fn != nil && !seen[fn] && prog.takesProbes(f) {
-				seen[fn] = true
+		}
+	}
+	isTyped := func(p *pkg) bool { return !p.isRestored } // the plan is made again if it needs one of the others
+	comparison := set.Compare(loadedOf(ordered.Filter(slices.Concat(prog.pkgs, prog.tests), isTyped)))
+	uncovered := map[*ast.FuncDecl]bool{}
+	for _, p := range ordered.Filter(linked, isTyped) {
+		for _, f := range p.files {
+			if !f.isOfHarness() {
+				all = append(all, changedFile{f, comparison.Find(f.changeSource()), false})
+			}
+		}
+		// Calls of a removed method may now reach that of an embedded field, which then counts as new.
+		for _, m := range comparison.RemovedMethods(p.Package.Package) {
+			switch f, fn := prog.promoted(p, m); {
+			case fn != nil && !uncovered[fn] && !f.isOfHarness():
+				uncovered[fn] = true
 				all = append(all, changedFile{f, change.All(prog.Fset, fn, f.Src), false})
+			case fn == nil && m.Matters:
+				all = append(all, changedFile{p.files[0], &change.File{Declarations: []change.Declaration{m.Declaration()}}, false})
 			}
 		}
 	}
@@ -93,10 +113,7 @@ func (prog *program) uncoveredMethods() (all []changedFile) {
 // promoted returns the declaration of the method that a type of p has from an embedded field. It returns nil unless
 // that is in an instrumented package.
 func (prog *program) promoted(p *pkg, m change.Method) (*file, *ast.FuncDecl) {
-	if p.isRestored || p.Types.Scope().Lookup(m.Type) == nil {
-		return nil, nil
-	}
-	obj, path, _ := types.LookupFieldOrMethod(p.Types.Scope().Lookup(m.Type).Type(), true, p.Types, m.Name)
+	obj, path, _ := types.LookupFieldOrMethod(m.Type.Type(), true, p.Types, m.Name)
 	method, ok := obj.(*types.Func)
 	if isPromoted := ok && len(path) > 1 && method.Pkg() != nil; !isPromoted {
 		return nil, nil

@@ -183,7 +183,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if want {
 			wanted[p.Module.Path] = true
 		}
-		hasChanged := prog.links(p.PkgPath) && slices.ContainsFunc(p.GoFiles, prog.cfg.Before.Has)
+		hasChanged := prog.links(p.PkgPath) && touches(prog.cfg.Before, p)
 		if want || hasChanged || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.annotated(p.PkgPath)) {
 			sel.add(p.PkgPath)
 		}

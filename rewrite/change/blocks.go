@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -92,42 +91,6 @@ func (s *source) firstLine(n ast.Node) string {
 	if _, isEnd := n.(*ast.EmptyStmt); isEnd {
 		return "}"
 	}
-	file := s.fset.File(n.Pos())
-	line, _, _ := strings.Cut(string(s.text[file.Offset(n.Pos()):file.Offset(n.End())]), "\n")
+	line, _, _ := strings.Cut(s.textOf(n), "\n")
 	return strings.TrimSpace(fmt.Sprintf("%.*s", LongestText, strings.Join(strings.Fields(line), " ")))
-}
-
-// Uses returns a probe for each part of the functions of a file in which is reports true for a name.
-func Uses(fset *token.FileSet, file *ast.File, text []byte, is func(*ast.Ident) bool) (list []Probe) {
-	for _, u := range (&source{fset, file, text}).units() {
-		if !slices.ContainsFunc(slices.Collect(gocode.Nodes[*ast.Ident](u.node)), is) {
-			continue
-		}
-		for _, p := range u.parts(renames{}.spell) {
-			if (isCode(p) || p.isOperand) && p.probe.Pos.IsValid() && Mentions(p.Node, is, true) {
-				list = append(list, p.probe)
-			}
-		}
-	}
-	return list
-}
-
-// Mentions reports whether is reports true for a name in a node, outside of function literals. With surely, it also
-// leaves out the right sides of && and ||.
-func Mentions(root ast.Node, is func(*ast.Ident) bool, surely bool) (found bool) {
-	ast.Inspect(root, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.Ident:
-			found = found || is(n)
-		case *ast.FuncLit:
-			return false
-		case *ast.BinaryExpr:
-			if surely && isLogical(n) {
-				found = found || Mentions(n.X, is, surely)
-				return false
-			}
-		}
-		return !found
-	})
-	return found
 }

@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"maps"
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
@@ -21,64 +20,44 @@ type Change struct {
 
 // A File is what has changed in one.
 type File struct {
-	Changes []Change
-	Blocks  []Block
-	Values  []*ast.Ident // the constants and variables of the package whose declarations differ
+	Changes      []Change
+	Blocks       []Block
+	Limits       []Limit // the changed numbers in comparisons
+	Declarations []Declaration
 }
 
-// Find returns what has changed in a file of the set, which has been parsed into fset.
-func (s *Set) Find(name string, fset *token.FileSet, file *ast.File, text []byte) *File {
-	found, earlier := new(File), s.earlier(name)
-	for _, u := range (&source{fset, file, text}).units() {
-		was := s.takeEarlier(u, &earlier)
-		parts := u.parts(s.renames.spell)
-		list := differences(was, parts)
-		if spec, isValue := u.node.(*ast.ValueSpec); isValue {
-			if was != nil && was[0].text != parts[0].text { // a new one is used only by new code
-				found.Values = append(found.Values, spec.Names...)
+// add adds what has changed in a unit of f. Was is its old version, or nil. WasDeclared reports whether the changed files
+// of the package had a name, and embedsChange says that the unit embeds a changed file.
+func (found *File) add(f Source, was *unit, u unit, wasDeclared func(name string) bool, embedsChange bool) {
+	var old []Part
+	if was != nil {
+		old = was.parts()
+	}
+	parts := u.parts()
+	list := differences(old, parts)
+	found.Blocks = append(found.Blocks, blocksOf(u, parts, list)...)
+	if _, isFunc := u.node.(*ast.FuncDecl); isFunc {
+		found.Changes = append(found.Changes, changesOf(u, parts, list)...)
+	} else {
+		found.Declarations = append(found.Declarations, f.declarations(was, u, func(name string) bool {
+			if was == nil { // a new name is used only by new code
+				return wasDeclared(name)
 			}
-		} else {
-			found.Changes = append(found.Changes, changesOf(u, parts, list)...)
-		}
-		found.Blocks = append(found.Blocks, blocksOf(u, parts, list)...)
+			return embedsChange || old[0].text != parts[0].text
+		})...)
 	}
-	return found
-}
-
-// takeEarlier removes the old version of a unit from a list, and returns its parts, or nil if the unit is new.
-func (s *Set) takeEarlier(u unit, earlier *[]unit) []Part {
-	name := s.WithNewNames(u.name)
-	i := slices.IndexFunc(*earlier, func(old unit) bool { return s.WithNewNames(old.name) == name })
-	if i < 0 {
-		return nil
+	if was != nil && f.Pkg != nil {
+		found.Limits = append(found.Limits, f.limitsIn(was, u, list)...)
+		found.Declarations = append(found.Declarations, f.localConstants(was, list)...)
 	}
-	old := (*earlier)[i]
-	*earlier = slices.Delete(*earlier, i, i+1) // several may be called init
-	locals := match(old.declarations(old.node), u.declarations(u.node))
-	words := old.words(old.node.Pos(), old.node.End(), nil)
-	for i, word := range words {
-		if isVariable(words, i) { // a new name that the function has used already now hides something
-			maps.DeleteFunc(locals, func(_, name string) bool { return name == word })
-		}
-	}
-	return old.parts(s.renames.withLocals(locals))
 }
 
 // All returns a function as if all of it were new.
 func All(fset *token.FileSet, fn *ast.FuncDecl, text []byte) *File {
 	u := unit{source: &source{fset: fset, text: text}, name: annot.FuncName(fn), node: fn}
-	parts := u.parts(renames{}.spell)
+	parts := u.parts()
 	list := differences(nil, parts)
 	return &File{Changes: changesOf(u, parts, list), Blocks: blocksOf(u, parts, list)}
-}
-
-// Own is like Find for a file as the set has read it. It returns nil for one that is gone, or is no Go.
-func (s *Set) Own(name string) (*File, *token.FileSet) {
-	now := s.files[name].now
-	if now == nil {
-		return nil, nil
-	}
-	return s.Find(name, now.fset, now.file, now.text), now.fset
 }
 
 // changesOf returns the changes that the replacements in a function consist of.

@@ -2,14 +2,21 @@ package change_test
 
 import (
 	"fmt"
+	"go/ast"
+	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"golang.org/x/tools/go/packages"
+
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // between returns the change between two versions of a package, and its directory. "\n--\n" separates the files p.go and q.go.
@@ -36,11 +43,47 @@ func between(t *testing.T, old, now string) (*change.Set, string) {
 	return set, dir
 }
 
+// typed returns the files of the package in a directory. It ignores type errors, so that a test can leave names undeclared.
+func typed(t *testing.T, dir string) (files []change.Source) {
+	t.Helper()
+	p := &packages.Package{Dir: dir, Fset: token.NewFileSet(), TypesInfo: &types.Info{
+		Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
+		Selections: map[*ast.SelectorExpr]*types.Selection{},
+	}}
+	names, err := filepath.Glob(filepath.Join(dir, "*.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file, err := parser.ParseFile(p.Fset, name, text, parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Syntax, files = append(p.Syntax, file), append(files, change.Source{Fset: p.Fset, AST: file, Text: text, Pkg: p})
+	}
+	p.Types, _ = (&types.Config{Importer: emptyPackages{}, Error: func(error) {}}).Check("p", p.Fset, p.Syntax, p.TypesInfo)
+	return files
+}
+
+type emptyPackages struct{}
+
+func (emptyPackages) Import(name string) (*types.Package, error) {
+	p := types.NewPackage(name, path.Base(name))
+	p.MarkComplete()
+	return p, nil
+}
+
 // inBody returns the change between two versions of a function's body, whose first line is the fourth.
 func inBody(t *testing.T, old, now string) (*change.File, *token.FileSet) {
 	t.Helper()
-	set, dir := between(t, "func f() {\n"+old+"\n}", "func f() {\n"+now+"\n}")
-	return set.Own(filepath.Join(dir, "p.go"))
+	const rest = "\n}\ntype T struct{ x int }"
+	set, dir := between(t, "func f() {\n"+old+rest, "func f() {\n"+now+rest)
+	f := typed(t, dir)[0]
+	return set.Compare([]*packages.Package{f.Pkg}).Find(f), f.Fset
 }
 
 // find lists the changes between two versions of a function's body: the line, the condition
@@ -108,7 +151,7 @@ func TestBlocks(t *testing.T) {
 		{"operands that do not follow from each other", "", "g(x &&\ny ||\nz)", "g(x && 1-2; z 3-3"},
 		{"the end of an iteration", "for ; x; i++ {\na()\n}", "for ; x; i-- {\na()\n}", "i-- 3-3"},
 		{"after a label", "end:\na()", "end:\nb()", "b() 2-2"},
-		{"a rename that hides another variable", "x := g()\nh(x, y)", "y := g()\nh(y, y)", "y := g() 1-2"},
+		{"a rename that hides another variable", "x := g()\nh(x, y)", "y := g()\nh(y, y)", "h(y, y) 2-2"},
 		{"a select", "select {\ncase <-a:\n}", "select {\ncase <-a:\ncase <-b:\ndefault:\n}", "<-b 3-3; default: 4-4"},
 		{"equal statements", "if x {\nreturn\n}", "if x {\nreturn\n}\nif y {\nreturn\n}", "y 4-4; return #2 5-5"},
 	} {
@@ -130,26 +173,169 @@ func TestBlocks(t *testing.T) {
 	}
 }
 
-// TestDescribe gives the kind of p.go, the lines of its blocks, and those of its values.
+// needs lists what runs have to reach for a change of a package. Lines are counted from the first after the package clause.
+func needs(t *testing.T, old, now string) string {
+	t.Helper()
+	set, dir := between(t, old, now)
+	files := typed(t, dir)
+	comparison := set.Compare([]*packages.Package{files[0].Pkg})
+	line := func(pos token.Pos) int { return files[0].Fset.Position(pos).Line - 2 }
+	var list []string
+	addLimit := func(l change.Limit) {
+		for _, c := range l.Comparisons {
+			list = append(list, fmt.Sprintf("limit %s: %s", l.Name, strings.ReplaceAll(strings.Join(c.Met, " or "), change.Value, "_")))
+		}
+	}
+	var declarations []change.Declaration
+	for _, f := range files {
+		found := comparison.Find(f)
+		for _, b := range found.Blocks {
+			list = append(list, fmt.Sprint("block ", line(b.Start)))
+		}
+		for _, l := range found.Limits {
+			addLimit(l)
+		}
+		declarations = append(declarations, found.Declarations...)
+	}
+	for _, m := range comparison.RemovedMethods(files[0].Pkg) {
+		if m.Matters {
+			declarations = append(declarations, m.Declaration())
+		}
+	}
+	for _, d := range declarations {
+		if l := d.Limit(files, files); len(l.Comparisons) > 0 {
+			addLimit(l)
+			continue
+		}
+		uses := d.Uses(files, files)
+		if len(uses) == 0 {
+			list = append(list, "unused "+d.Object.Name())
+		}
+		for _, u := range uses {
+			list = append(list, fmt.Sprint(u.Name, " at ", ordered.Map(u.Probes, func(p change.Probe) int { return line(p.Pos) })))
+		}
+	}
+	return strings.Join(list, "; ")
+}
+
+// An edit is a package with pairs of old and new texts, and what runs then have to reach.
+type edit struct {
+	what, code string
+	pairs      []string
+	want       string
+}
+
+func checkEdits(t *testing.T, edits []edit) {
+	for _, c := range edits {
+		now := strings.NewReplacer(c.pairs...).Replace(c.code)
+		if now == c.code {
+			t.Errorf("%s: the edit changes nothing", c.what)
+		}
+		if got := needs(t, c.code, now); got != c.want {
+			t.Errorf("%s:\n got %s\nwant %s", c.what, got, c.want)
+		}
+	}
+}
+
+func TestRenames(t *testing.T) {
+	const mutex = "\n--\ntype M struct{}\nfunc (M) Lock() {}\nfunc (M) RLock() {}"
+	checkEdits(t, []edit{
+		{"a function of another file", "func f() { one() }\n--\nfunc one() { a() }", []string{"one", "two"}, ""},
+		{"a type and its field", "type T struct{ a int }\nfunc (t *T) f() { t.a++ }", []string{"T", "U", "a", "b"}, ""},
+		{"an embedded type", "type In struct{ n int }\ntype T struct{ In }\nfunc (t T) f() { t.In.n++ }", []string{"In", "Inner"}, ""},
+		{"an exported field", "type T struct{ Sum int }\nfunc (t T) f() { t.Sum++ }", []string{"Sum", "Total"}, ""},
+		{"a constant", "const one = 1\nfunc f(n int) bool { return n > one }", []string{"one", "least"}, ""},
+		{"the variable of a type switch", "func f(x any) {\nswitch vv := x.(type) {\ncase int: g(vv)\n}\n}", []string{"vv", "w"}, ""},
+		{"the name of an import", "import aa \"x/rand\"\nfunc f() { aa.Read() }", []string{"aa", "bb"}, ""},
+		{
+			"one of two methods with the same name",
+			"type A int\ntype B int\nfunc (A) Get() {}\nfunc (B) Get() {}\nfunc f(a A, b B) { a.Get(); b.Get() }",
+			[]string{"(A) Get", "(A) Fetch", "a.Get", "a.Fetch"}, "",
+		},
+		{"an interface with its type", "type I interface{ Get() }\ntype A int\nfunc (A) Get() {}\nfunc f(i I) { i.Get() }", []string{"Get", "Fetch"}, ""},
+
+		{
+			"a call of another method with the new name", "type S struct{ mu M }\nfunc (s S) Lock() {\ns.mu.Lock()\n}" + mutex,
+			[]string{"S) Lock", "S) RLock", "mu.Lock", "mu.RLock"}, "block 3",
+		},
+		{
+			"an interface that now selects another method", "type L interface{ Lock() }\nfunc f(l L) { l.Lock() }" + mutex,
+			[]string{"{ Lock", "{ RLock", "l.Lock", "l.RLock"}, "block 2; L at [2]",
+		},
+		{
+			"a call in another file that now reaches an embedded field",
+			"type S struct{ M }\nfunc (S) Lock() {}" + mutex + "\nfunc f(s S) { s.Lock() }", []string{"S) Lock", "S) Take"}, "block 4",
+		},
+		{"a variable that has become a global", "var x, y int\nfunc f() {\ng(x)\n{ x := 1; g(x) }\n}", []string{"g(x)", "g(y)", "x :=", "y :="}, "block 3"},
+		{"a method that a library looks for", "type T int\nfunc (T) String() string { return a }", []string{"String", "Text"}, "block 2; unused T"},
+		{
+			"a method that a type assertion looks for", "type T int\nfunc (T) Sync() {}\nfunc f(x any) { x.(interface{ Sync() }).Sync() }",
+			[]string{"T) Sync", "T) Save"}, "block 2; unused T",
+		},
+		{"a method that is called by its name", "type T int\nfunc (T) Get() {}\nconst name = \"T.Get\"", []string{") Get", ") Fetch"}, "block 2; unused T"},
+		{
+			"a field that is encoded", "type T struct{ Sum int }\nfunc save(any) {}\nfunc f(t *T) { save(t) }",
+			[]string{"Sum", "Total"}, "T: is encoded or decoded at [3]",
+		},
+		{"another package of the same name", "import \"x/rand\"\nfunc f() { rand.Read() }", []string{"x/", "y/"}, "block 2"},
+		{"a builtin that a function has hidden", "func len(string) int { return 0 }\n--\nfunc f() { g(len(s)) }", []string{"func len(string) int { return 0 }", ""}, "block 1"},
+	})
+}
+
+func TestDeclarations(t *testing.T) {
+	const state = "type T struct {\nA int `json:\"a\"`\nb int\n}\nfunc save(any) {}\nfunc f(t *T) {\ng(t)\nt.b++\nsave([]*T{t})\n}"
+	checkEdits(t, []edit{
+		{"a comment", "func f() {}", []string{"func", "// f is.\nfunc"}, ""},
+		{"a function has moved", "\n--\nfunc g() { a() }", []string{"\n--\n", "", "}", "}\n--\n"}, ""},
+		{"a new type", "func f() {}", []string{"func", "type T int\nfunc"}, ""},
+		{"the order of parameters", "func f(a, b int) {\ng(a)\n}", []string{"a, b", "b, a"}, "block 1"},
+		{"a tag", state, []string{`"a"`, `"-"`}, "T: is encoded or decoded at [9]"},
+		{"the type of a field", state, []string{"b int", "b int8"}, "T.b at [8]"},
+		{"a new field", state, []string{"b int", "b, c int"}, "T at [7 8 9]"},
+		{"a type under another", "type N int\ntype T struct{ n N }\nfunc f(t T) {\ng(t)\nt.n++\n}", []string{"N int", "N int8"}, "N at [5]"},
+		{"a removed method of an encoder", state + "\nfunc (T) MarshalJSON() {}", []string{"func (T) MarshalJSON() {}", ""}, "T: is encoded or decoded at [9]"},
+		{"a removed method that nothing asks for", state + "\nfunc (T) unused() {}", []string{"func (T) unused() {}", ""}, ""},
+		{"a constant", "const a = 1\nconst b = 2 * a\nfunc f() { g(b) }", []string{"1", "3"}, "a at [3]"},
+		{"a constant with a new name", "const a = 1\nfunc f() { g(a) }", []string{"a", "b", "1", "2"}, "block 2"},
+		{"a constant after a new one", "const (\na = iota\nc\n)", []string{"iota", "iota\nb"}, "unused c"},
+		{"a constant that repeats another", "const (\na = 1\nb\n)", []string{"1", "2"}, "unused a; unused b"},
+		{"a variable that leaves a list", "var a, b = 1, 2", []string{"a, b = 1, 2", "b = 3"}, "unused b"},
+		{"another embedded file", "//go:embed one\nvar a string\nfunc f() { g(a) }", []string{"one", "two"}, "a at [3]"},
+		{"the function of a variable", "var f = func() {\na()\n}", []string{"a()", "b()"}, "block 2"},
+	})
+}
+
+func TestLimits(t *testing.T) {
+	function := func(body string) string {
+		return "const most = 1 << 4\nfunc f(n int, c chan int) {\ng(most)\n" + body + "\n}"
+	}
+	raise := []string{"<< 4", "<< 5"}
+	checkEdits(t, []edit{
+		{"above", function("if n > most {}"), raise, "limit most: (_) or ((n) > ( (16) ))"},
+		{"from the left", function("if most/2 >= n {}"), raise, "limit most: !(_) or !((n) <= ( (16) / 2))"},
+		{"a value with an effect", function("if <-c == most {}"), raise, "limit most: (_)"},
+		{"min", function("n = min(<-c, most)"), raise, "limit most: (_ > (most)) or ((_) > ( (16) ))"},
+		{"an old value that does not fit", "const most = 300\nfunc f(n int8) { g(n > most) }", []string{"300", "3"}, "limit most: (_)"},
+		{"a variable", "var most = 4\nfunc f(n int) { g(n >= most) }", []string{"4", "5"}, "limit most: (_) or ((n) >= ( (4) ))"},
+		{"a field", "var c = struct{ most int }{4}\nfunc f(n int) { g(n >= c.most) }", []string{"4", "5"}, "limit c: (_)"},
+		{"a local constant", "func f(n int) {\nconst k = 4\ng(n > k)\n}", []string{"4", "5"}, "block 2; limit k: (_) or ((n) > ( (4) ))"},
+		{"a number", function("if n > 7 {}"), []string{"7", "8"}, "block 4; limit f: n > 8: (_) or ((n) > (7))"},
+		{"an operator", function("if n > most {}"), []string{"n >", "n >="}, "block 4; limit f: n >= most: (_) or ((n) > (16))"},
+		{"a comparison beside the old one", function("if n != 7 {}"), []string{"7", "7 && n > 7"}, "block 4"},
+		{"another part of the condition", function("if a && n > 7 {}"), []string{"a &&", "b &&"}, "block 4"},
+	})
+}
+
 func TestDescribe(t *testing.T) {
-	for _, c := range []struct{ what, old, now, want string }{
-		{"a comment", "func f() {}", "// f is.\nfunc f() {}", "only comments or layout [] []"},
-		{"a function of another file is renamed", "func f() { g() }\n--\nfunc g() { a() }", "func f() { h() }\n--\nfunc h() { a() }", "only renames [] []"},
-		{"a type and its field", "type T struct{ a int }\nfunc (t *T) f() { t.a++ }", "type U struct{ b int }\nfunc (u *U) f() { u.b++ }", "only renames [] []"},
-		{"another function", "func f() { time.After(1) }", "func f() { time.Tick(1) }", "code [3] []"},
-		{"a function has moved", "\n--\nfunc g() { a() }", "func g() { a() }\n--\n", string(change.Declarations) + " [] []"},
-		{"the type of a field", "type T struct{ a int }", "type T struct{ a uint }", string(change.Declarations) + " [] []"},
-		{"the order of parameters", "func f(a, b int) {\ng(a)\n}", "func f(b, a int) {\ng(a)\n}", "code [3] []"},
-		{"a constant", "const a = 1", "const a = 2", "code [] [3]"},
-		{"a constant with a new name", "const a = 1\nfunc f() { g(a) }", "const b = 2\nfunc f() { g(b) }", "code [4] []"},
-		{"a constant after a new one", "const (\na = iota\nc\n)", "const (\na = iota\nb\nc\n)", "code [] [6]"},
-		{"a directive", "var a string", "//go:embed a\nvar a string", string(change.Declarations) + " [] []"},
-		{"the function of a variable", "var f = func() {\na()\n}", "var f = func() {\nb()\n}", "code [4] []"},
+	const old = "func f() {}\nfunc g() {}"
+	for now, want := range map[string]change.Kind{
+		"// f is.\n" + old:         change.Comments,
+		"func f() {}\nfunc h() {}": change.Renames,
+		"func f() {}":              change.Rest,
 	} {
-		set, dir := between(t, c.old, c.now)
-		kind, blocks, values := set.Describe(filepath.Join(dir, "p.go"))
-		if got := fmt.Sprint(kind, " ", blocks, " ", values); got != c.want {
-			t.Errorf("%s: got %s, want %s", c.what, got, c.want)
+		set, dir := between(t, old, now)
+		if got := set.Describe(filepath.Join(dir, "p.go"), true); got != want {
+			t.Errorf("%q: got %s, want %s", now, got, want)
 		}
 	}
 }

@@ -11,9 +11,12 @@
 // has the operands pr.Match < last, pr.Match == last and pr.State == StateProbe. A search that
 // distinguishes their values looks for the rare case in which old and new code differ.
 //
-// Functions are compared without comments and white space, wherever they stand in their package. A name that has been
-// replaced at its declaration counts as the same name. Of a constant or a variable only a change of its declaration is
-// seen, and what a change of a type does is not seen at all.
+// A [Set] has the files that differ, also those of submodules and of dependencies that go.mod selects. A [Comparison] adds
+// the types of today's program. It compares functions and declarations without comments and white space, wherever they
+// stand in their package. Each identifier is compared by the name that its object had in the base, so a rename is no
+// change, and a call of another method with the new name is one.
+//
+// Only what is known to be harmless has no block. A change that no probe can count is an [Unseen].
 //
 // # Blocks
 //
@@ -21,8 +24,8 @@
 // the report also says whether the old one ever had another result. A type in a case of several is reached with any
 // of them.
 //
-// A changed constant or variable of a package is one block, which any use in a function reaches, also through
-// another declaration.
+// A changed constant, variable or type is a [Declaration], whose blocks are reached at its uses. A number that code
+// compares with is a [Limit], and runs have to be on both sides of it.
 //
 // Unchanged code counts as changed if calls now reach it in place of other code. One case is a file that a new
 // build constraint includes. The other is a promoted method in an instrumented package: if Outer embeds Inner, and

@@ -1,7 +1,6 @@
 package change
 
 import (
-	"fmt"
 	"go/ast"
 	"go/token"
 	"go/types"
@@ -40,58 +39,21 @@ type Probe struct {
 	In        ast.Node  // the function around it
 }
 
-// A source is one version of a file.
-type source struct {
-	fset *token.FileSet
-	file *ast.File
-	text []byte
-}
-
-// A unit is a function, or the declaration of some constants or variables of a package.
-type unit struct {
-	*source
-	name string // as annot.FuncName has it, or the first of those
-	node ast.Node
-	lead string // what else gives a constant its value: its place in a list with iota, and the expression that it repeats
-}
-
-func (s *source) units() (list []unit) {
-	if s == nil {
-		return nil
-	}
-	for _, fn := range gocode.Funcs(s.file) {
-		list = append(list, unit{source: s, name: annot.FuncName(fn), node: fn})
-	}
-	var repeated []string
-	for decl, spec := range gocode.Specs[*ast.ValueSpec](s.file) {
-		u := unit{source: s, name: spec.Names[0].Name, node: spec}
-		if len(spec.Values) > 0 {
-			repeated = s.words(spec.Values[0].Pos(), spec.End(), nil)
-		}
-		if decl.Tok == token.CONST && slices.Contains(repeated, "iota") {
-			u.lead = fmt.Sprint(slices.Index(decl.Specs, ast.Spec(spec)), repeated)
-		}
-		list = append(list, u)
-	}
-	return list
-}
-
 // A walker lists the parts of a unit, in the order of the source.
 type walker struct {
 	*source
-	spell   func(words []string) string
 	list    []Part
 	in      ast.Node
 	before  token.Pos
 	stretch int
 }
 
-// parts begins with the signature of a function, or with the declaration. Spell makes a text of the words of a part.
-func (u unit) parts(spell func(words []string) string) []Part {
-	w := walker{source: u.source, spell: spell, in: u.node}
+// parts begins with the signature of a function, or with the declaration.
+func (u unit) parts() []Part {
+	w := walker{source: u.source, in: u.node}
 	fn, isFunc := u.node.(*ast.FuncDecl)
 	if !isFunc {
-		w.add(u.lead, u.node, w.at(token.NoPos))
+		w.add(u.lead(), u.node, w.at(token.NoPos))
 		return w.list
 	}
 	w.mark(w.between(fn.Pos(), fn.Type.End()), fn.Type, fn.Body.Lbrace+1)
@@ -267,7 +229,7 @@ func (w *walker) add(lead string, n ast.Node, probe Probe) (index int) {
 		}
 		return !ok
 	})
-	text := strings.TrimSpace(lead + " " + w.spell(w.words(n.Pos(), n.End(), literals)))
+	text := strings.TrimSpace(lead + " " + strings.Join(w.words(n.Pos(), n.End(), literals), " "))
 	w.list = append(w.list, Part{Node: n, Before: w.before, In: w.in, text: text, probe: probe, stretch: w.stretch})
 	index, in := len(w.list)-1, w.in
 	if probe.Pos.IsValid() {
@@ -293,7 +255,7 @@ func (w *walker) operands(root ast.Node) {
 		} else {
 			w.operands(e.X)
 		}
-		right := w.mark(e.Op.String()+" "+w.spell(w.words(e.Y.Pos(), e.Y.End(), slices.Collect(gocode.Nodes[*ast.FuncLit](e.Y)))), e.Y, e.Y.Pos())
+		right := w.mark(e.Op.String()+" "+strings.Join(w.words(e.Y.Pos(), e.Y.End(), slices.Collect(gocode.Nodes[*ast.FuncLit](e.Y))), " "), e.Y, e.Y.Pos())
 		right.probe, right.isOperand = w.atCondition(e.Y), true
 		w.operands(e.Y)
 	}
@@ -315,23 +277,3 @@ func (w *walker) operands(root ast.Node) {
 }
 
 func isLogical(e *ast.BinaryExpr) bool { return e.Op == token.LAND || e.Op == token.LOR }
-
-func (w *walker) between(from, to token.Pos) string { return w.spell(w.words(from, to, nil)) }
-
-// words returns the tokens between two positions, without comments, final commas and the bodies of some functions.
-func (s *source) words(from, to token.Pos, literals []*ast.FuncLit) (list []string) {
-	file := s.fset.File(from)
-	for offset, word := range gocode.Tokens(s.text[file.Offset(from):file.Offset(to)]) {
-		if last := len(list) - 1; (word == ")" || word == "}") && last >= 0 && list[last] == "," {
-			list = list[:last]
-		}
-		if !inBody(literals, from+token.Pos(offset)) {
-			list = append(list, word)
-		}
-	}
-	return list
-}
-
-func inBody(literals []*ast.FuncLit, pos token.Pos) bool {
-	return slices.ContainsFunc(literals, func(lit *ast.FuncLit) bool { return lit.Body.Pos() <= pos && pos < lit.Body.End() })
-}

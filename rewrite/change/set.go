@@ -2,11 +2,7 @@ package change
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
-	"go/ast"
 	"go/build"
 	"go/parser"
 	"go/token"
@@ -17,44 +13,35 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // A Set is all that has changed since a base. It reads the Go files together, because a function may have moved to
 // another file, or may have been renamed in another package.
 type Set struct {
-	*revision.Base
-	files   map[string]versions // the Go files, by their absolute names
-	renames renames             // of what is declared outside of functions
+	Base   *revision.Base
+	Unseen []Unseen // what no probe can count; only a set that was made with a listing knows that
+
+	files   map[string]*fileChange // by their absolute names
+	byDir   map[string][]string    // the same names, in order
+	renames []rename               // of what is declared outside of functions, as far as the text tells
 }
 
-// versions are those of one file. Either is nil if it does not exist, or does not parse.
-type versions struct{ old, now *source }
-
-// Resolve returns what stays the same when a branch goes on: the commit at which the work
-// around dir began, MODULE@VERSION as it is, or the whole path of a patch.
-func Resolve(ctx context.Context, dir, what string) (string, error) {
-	if Module(what) != "" {
-		return what, nil
-	}
-	return revision.Resolve(ctx, dir, what)
+// A fileChange has both versions of a file.
+type fileChange struct {
+	was      []byte  // the old text of source code; nil for a new file, and for other kinds of files
+	wasBuilt bool    // the name and the constraints of the old file held
+	old, now *source // of a Go file; either is nil if it does not exist, is not built, or does not parse
 }
 
-// Module is the path in MODULE@VERSION, and empty for a revision of git.
-func Module(what string) string {
-	path, version, _ := strings.Cut(what, "@")
-	if version == "" || version[0] == '{' || revision.IsPatch(what) { // main@{yesterday}, a@b/fix.diff
-		return ""
-	}
-	return path
-}
-
-// Since returns what has changed since a revision of git, with a patch, or since another
-// version of a module that the one around dir depends on, MODULE@VERSION.
+// Since returns what has changed since a revision of git, with a patch, or since another version of a module that the
+// one around dir depends on, MODULE@VERSION. If the context has a listing, the set also has the changes of that build's
+// dependencies.
 func Since(ctx context.Context, dir, what string) (*Set, error) {
 	since := revision.Since
 	if Module(what) != "" {
@@ -64,123 +51,154 @@ func Since(ctx context.Context, dir, what string) (*Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Of(ctx, base)
+	s, err := oldTexts(ctx, base)
+	if err != nil {
+		return nil, err
+	}
+	l := golist.From(ctx)
+	if l == nil {
+		return s, s.parse(ctx)
+	}
+	s.followLinks(l)
+	if Module(what) == "" { // the go.mod of a dependency selects nothing by itself
+		if err := s.followModules(ctx, l); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.parse(ctx); err != nil {
+		return nil, err
+	}
+	s.findUnseen(l)
+	return s, nil
 }
 
 // Of reads the Go files that differ from a base.
 func Of(ctx context.Context, base *revision.Base) (*Set, error) {
-	s := &Set{Base: base, files: map[string]versions{}}
-	var before, after []declaration
-	for _, name := range s.Names() {
-		if filepath.Ext(name) != ".go" {
+	s, err := oldTexts(ctx, base)
+	if err != nil {
+		return nil, err
+	}
+	return s, s.parse(ctx)
+}
+
+// oldTexts returns a set whose files are not parsed yet.
+func oldTexts(ctx context.Context, base *revision.Base) (s *Set, err error) {
+	s = &Set{Base: base, files: map[string]*fileChange{}}
+	for name := range base.Changed {
+		v, from := new(fileChange), name
+		if s.files[name] = v; !golist.IsSource(name) {
 			continue
 		}
-		old, err := base.Read(ctx, name)
-		if err != nil {
+		// In another package the same text has another meaning, unless all of its package has moved with it.
+		if former := base.Former(name); former != name && !hasGo(filepath.Dir(former)) {
+			from = former
+		}
+		if v.was, err = base.Had(ctx, from); err != nil {
 			return nil, err
 		}
-		now, err := os.ReadFile(name)
-		if wholefile.IgnoreMissing(err) != nil {
-			return nil, err
-		}
-		v := versions{parse(name, old), parse(name, now)}
-		if v.old != nil && v.now != nil && !isBuilt(ctx, name, old) && isBuilt(ctx, name, now) {
-			v.old = nil // its code is new to the program
-		}
-		s.files[name] = v
-		before, after = append(before, v.old.globals()...), append(after, v.now.globals()...)
+		v.wasBuilt = isBuilt(ctx, from, v.was)
 	}
-	s.renames = match(before, after)
 	return s, nil
 }
 
-// isBuilt reports whether the build constraints of a file hold.
+func hasGo(dir string) bool {
+	names, _ := module.Sources(dir, ".go") // a directory that cannot be read is in no build
+	return len(names) > 0
+}
+
+// parse parses both versions of the Go files, and pairs their declarations.
+func (s *Set) parse(ctx context.Context) error {
+	s.byDir = map[string][]string{}
+	for _, name := range s.Names() {
+		dir, v := filepath.Dir(name), s.files[name]
+		if s.byDir[dir] = append(s.byDir[dir], name); filepath.Ext(name) != ".go" || fspath.IsDir(name) {
+			continue
+		}
+		now, err := os.ReadFile(name)
+		if wholefile.IgnoreMissing(err) != nil {
+			return err
+		}
+		if v.wasBuilt {
+			v.old = parse(name, v.was)
+		}
+		if isBuilt(ctx, name, now) {
+			v.now = parse(name, now)
+		}
+	}
+	for _, dir := range slices.Sorted(maps.Keys(s.byDir)) {
+		for _, tests := range []bool{false, true} {
+			s.renames = append(s.renames, matchGlobals(s.sources(dir, tests))...)
+		}
+	}
+	return nil
+}
+
+// sources returns both versions of the changed Go files in a directory: either of its tests, or of the others.
+func (s *Set) sources(dir string, tests bool) (old, now []*source) {
+	for _, name := range s.byDir[dir] {
+		if v := s.files[name]; isTest(name) == tests {
+			old, now = append(old, v.old), append(now, v.now)
+		}
+	}
+	isNil := func(s *source) bool { return s == nil }
+	return slices.DeleteFunc(old, isNil), slices.DeleteFunc(now, isNil)
+}
+
+// isBuilt reports whether a file exists, and its name and build constraints hold.
 func isBuilt(ctx context.Context, name string, text []byte) bool {
-	c := build.Default
-	c.BuildTags = strings.Split(goenv.From(ctx).Flag("tags"), ",")
+	c, env := build.Default, goenv.From(ctx)
+	c.BuildTags = strings.Split(env.Flag("tags"), ",")
+	if l := golist.From(ctx); l != nil {
+		c.GOOS, c.GOARCH, c.CgoEnabled = l.Settings["GOOS"], l.Settings["GOARCH"], l.Settings["CGO_ENABLED"] == "1"
+	}
+	if env.Race() {
+		c.BuildTags = append(c.BuildTags, "race")
+	}
 	c.OpenFile = func(string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
 	matches, _ := c.MatchFile(filepath.Split(name)) // the go command reports a malformed constraint
-	return matches
+	return text != nil && matches
 }
 
 // parse returns nil for a text with errors. The compiler reports those if they matter.
 func parse(name string, text []byte) *source {
 	fset := token.NewFileSet()
 	file, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
-	if text == nil || err != nil {
+	if err != nil {
 		return nil
 	}
-	return &source{fset, file, text}
+	return &source{fset: fset, file: file, text: text}
 }
 
 // Names returns the absolute names of all files that have changed, in order.
-func (s *Set) Names() []string { return slices.Sorted(maps.Keys(s.Changed)) }
+func (s *Set) Names() []string { return slices.Sorted(maps.Keys(s.files)) }
 
 // Has reports whether a file has changed. The nil Set has none.
-func (s *Set) Has(name string) bool { return s != nil && s.Changed[name] != "" }
+func (s *Set) Has(name string) bool { return s != nil && s.files[name] != nil }
 
-// earlier returns the units that the package of a file had in all changed files, and first those of the file itself.
-func (s *Set) earlier(name string) []unit {
-	list := s.files[name].old.units()
-	for _, other := range slices.Sorted(maps.Keys(s.files)) {
-		if other != name && filepath.Dir(other) == filepath.Dir(name) && isTest(other) == isTest(name) {
-			list = append(list, s.files[other].old.units()...)
-		}
-	}
-	return list
-}
-
-// A Method is named as it is after the change.
-type Method struct{ Type, Name string }
-
-// RemovedMethods returns the methods that the package in a directory no longer has. The nil Set has none.
-func (s *Set) RemovedMethods(dir string) (removed []Method) {
+// Touches reports whether the Go code of the package in a directory has changed, or a file that it embeds. Its patterns
+// of go:embed may be absolute. The nil Set touches none.
+func (s *Set) Touches(dir string, embedPatterns []string) bool {
 	if s == nil {
-		return nil
+		return false
 	}
-	var kept []Method
-	for _, name := range slices.Sorted(maps.Keys(s.files)) {
-		if filepath.Dir(name) == dir && !isTest(name) {
-			removed = append(removed, s.methodsIn(s.files[name].old)...)
-			kept = append(kept, s.methodsIn(s.files[name].now)...)
-		}
-	}
-	return slices.DeleteFunc(removed, func(m Method) bool { return slices.Contains(kept, m) })
+	old, now := s.sources(dir, false)
+	return len(old)+len(now) > 0 || s.embedsChange(dir, embedPatterns)
 }
 
-func (s *Set) methodsIn(file *source) (list []Method) {
-	for _, u := range file.units() {
-		if fn, ok := u.node.(*ast.FuncDecl); ok && fn.Recv.NumFields() == 1 {
-			list = append(list, Method{s.WithNewNames(annot.TypeName(fn.Recv.List[0].Type)), s.WithNewNames(fn.Name.Name)})
+// embedsChange reports whether some patterns of go:embed in a directory match a changed file.
+func (s *Set) embedsChange(dir string, patterns []string) bool {
+	for _, pattern := range patterns {
+		pattern = strings.TrimPrefix(strings.TrimPrefix(pattern, dir+string(filepath.Separator)), "all:")
+		for name := range s.files {
+			rel, err := filepath.Rel(dir, name)
+			for ; err == nil && filepath.IsLocal(rel) && rel != "."; rel = filepath.Dir(rel) {
+				if matches, _ := filepath.Match(pattern, rel); matches { // the go command reports a malformed pattern
+					return true
+				}
+			}
 		}
 	}
-	return list
+	return false
 }
 
 func isTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
-
-func sinceVersion(ctx context.Context, dir, what string) (*revision.Base, error) {
-	now, err := module.Go(ctx, dir, "list", "-m", "-f", "{{.Dir}}", Module(what))
-	if err != nil {
-		return nil, err
-	}
-	old, err := download(ctx, what)
-	if err != nil {
-		return nil, err
-	}
-	return revision.Between(strings.TrimSpace(string(now)), old)
-}
-
-// download returns the directory of a module in the module cache. No module around it may
-// replace that version.
-func download(ctx context.Context, version string) (dir string, err error) {
-	out, failed := goenv.From(ctx).With("GOWORK=off").Command(ctx, os.TempDir(), "mod", "download", "-json", version).Output()
-	var m struct{ Dir, Error string }
-	if err := json.Unmarshal(out, &m); err != nil {
-		return "", fmt.Errorf("go mod download %s: %w", version, cmp.Or(failed, err))
-	}
-	if m.Error != "" {
-		return "", fmt.Errorf("%s (go list -m -versions %s prints what there is)", m.Error, Module(version))
-	}
-	return m.Dir, nil
-}

@@ -3,6 +3,7 @@ package build
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -48,6 +49,8 @@ type Options struct {
 
 	Versions []string // of dependencies, as the context has them from module.With; they only choose the slot
 	NoLinks  bool     // the directory may be that of a running search, and gets no links to the build
+
+	before *change.Set // what has changed since Changed; key sets it
 }
 
 // NoCounters instead of packages makes the annotations the only feedback.
@@ -119,11 +122,17 @@ func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, e
 		return nil, nil
 	}
 	_, key, err := o.key(ctx, p)
+	if errors.Is(err, errChanged) { // a patch no longer applies, or a commit is gone
+		return nil, nil
+	}
 	if err != nil {
 		return nil, err
 	}
 	return o.lookUp(slots, key), nil
 }
+
+// errChanged begins the error for a base that cannot be compared with.
+var errChanged = errors.New("-changed")
 
 // key completes the options, and returns the fingerprint of a build with them. The context has the
 // environment of the build, and the listing of its packages.
@@ -137,7 +146,14 @@ func (o *Options) key(ctx context.Context, p *Package) (context.Context, string,
 	if err == nil && !choseSidecars {
 		err = p.refuseStrayChecks(l)
 	}
-	return l.Context(ctx), key, err
+	if ctx = l.Context(ctx); err != nil || o.Changed == "" {
+		return ctx, key, err
+	}
+	if o.before, err = change.Since(ctx, p.Dir, o.Changed); err != nil {
+		return nil, "", fmt.Errorf("%w %s: %w", errChanged, o.Changed, err)
+	}
+	// These can come and go without an edit of the build's files, as when git fetches a submodule.
+	return ctx, fmt.Sprintf("%s%.8x", key, sha256.Sum256(fmt.Append(nil, o.before.Unseen))), nil
 }
 
 // list returns the listing of some patterns, and the fingerprint of their build with the completed options.
@@ -198,6 +214,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
 		Target:     ijon.Files,
 		Aims:       o.Aims,
+		Before:     o.before,
 		Hide:       p.HasOverlay() && goenv.From(ctx).Race(),
 		Places:     o.Places,
 		Lenient:    o.Lenient,
@@ -221,13 +238,8 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 	if o.Dictionary != "" {
 		c.Dictionaries = []string{o.Dictionary}
 	}
-	if o.Changed != "" {
-		if path := change.Module(o.Changed); path != "" {
-			c.Modules = []string{path}
-		}
-		if c.Before, err = change.Since(ctx, p.Dir, o.Changed); err != nil {
-			return nil, fmt.Errorf("-changed %s: %w", o.Changed, err)
-		}
+	if path := change.Module(o.Changed); path != "" {
+		c.Modules = []string{path}
 	}
 	m, err := p.instrument(ctx, c)
 	if err != nil {

@@ -125,6 +125,7 @@ type Result struct {
 	Why         *advice.Why       // nil with AFL
 	Found       []*folder.Failure // in the order in which they were found, without those that are symptoms of another
 	Evaluations progress.Evaluations
+	Differences coverage.Differences
 	Interrupted bool
 }
 

@@ -139,7 +139,9 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.cover.ShortenDifferences(ctx, process.NewRunner(s.Target, s.Timeout)))
 	s.fail(s.cover.Save(p))
 	s.write(folder.Line{Type: "end", Interrupted: ctx.Err() != nil})
-	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.evaluations, Interrupted: ctx.Err() != nil}, s.result()
+	return &Result{
+		Progress: p, Why: why, Found: s.found, Evaluations: s.evaluations, Differences: s.cover.Differences(p.Runs), Interrupted: ctx.Err() != nil,
+	}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until

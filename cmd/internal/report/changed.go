@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/coverage"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target"
@@ -13,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -45,32 +47,31 @@ func isAccepted(a answer.Answer) bool {
 }
 
 // Differences returns what [Search.differences] adds, for the search of a bundle that was made with -changed.
-func (o *Search) Differences() (text string, err error) {
-	text = doc.Text(func(d *doc.Document) { err = o.differences(d) })
-	return text, err
+func (o *Search) Differences() (string, error) {
+	if o.Aim.Blocks == 0 {
+		return "", nil
+	}
+	p, err := cover.Read(filepath.Join(o.Target.Dir, o.Target.Campaign, cover.FileName))
+	if err != nil {
+		return "", err
+	}
+	found := coverage.Differences{Runs: p.Runs, Items: ordered.Filter(p.Items, (*cover.Item).Difference)}
+	return doc.Text(func(d *doc.Document) { o.differences(d, found) }), nil
 }
 
 // differences says where the old code would have decided otherwise, whether or not a check has failed.
-func (o *Search) differences(d *doc.Document) error {
-	if o.Aim.Blocks == 0 {
-		return nil
-	}
+func (o *Search) differences(d *doc.Document, found coverage.Differences) {
 	dir := filepath.Join(o.Target.Dir, o.Target.Campaign)
-	p, err := cover.Read(filepath.Join(dir, cover.FileName))
-	if err != nil {
-		return err
-	}
-	for _, i := range p.Items {
-		if !i.Difference() || !slices.ContainsFunc(i.Bins, func(b ijon.Bin) bool { return b.Hits > 0 }) {
+	for _, i := range found.Items {
+		if !slices.ContainsFunc(i.Bins, func(b ijon.Bin) bool { return b.Hits > 0 }) {
 			continue
 		}
 		pos := doc.Code(source.Public(o.Sources.ForRepository(i.Pos)))
 		if b := i.Bins[0]; b.Hits > 0 {
-			d.Item("%s: %s: %s in %s%s", pos, i.Name, plural.Of(b.Hits, "time"), plural.Of(p.Runs, "run"),
+			d.Item("%s: %s: %s in %s%s", pos, i.Name, plural.Of(b.Hits, "time"), plural.Of(found.Runs, "run"),
 				doc.If(!d.Markdown, "; the shortest: %s", doc.Verbatim(o.Again([]string{dir}, b.First))))
 		} else {
-			d.Item("%s: no difference in %s", pos, plural.Of(p.Runs, "run"))
+			d.Item("%s: no difference in %s", pos, plural.Of(found.Runs, "run"))
 		}
 	}
-	return nil
 }

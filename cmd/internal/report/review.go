@@ -30,7 +30,7 @@ func (r Review) Text() (text string, err error) {
 	text = doc.Text(func(d *doc.Document) {
 		addBlocks(d, r.Blocks)
 		d.Gap()
-		err = r.addDifferences(d)
+		r.addDifferences(d)
 		r.addRest(d)
 		if r.Verdict == verdict.Failed { // or the answer has them
 			d.List(r.Doubts...)
@@ -73,7 +73,7 @@ func (r Review) Comment() (text string, err error) {
 			d.Folded(countBlocks(rest), func() {
 				addBlocks(d, rest)
 				d.Gap()
-				err = cmp.Or(err, r.addDifferences(d))
+				r.addDifferences(d)
 			})
 		}
 		r.addRest(d)
@@ -81,11 +81,10 @@ func (r Review) Comment() (text string, err error) {
 	return text, err
 }
 
-func (r Review) addDifferences(d *doc.Document) (err error) {
-	for _, c := range r.Campaigns {
-		err = cmp.Or(err, r.Searches[c.Target].differences(d))
+func (r Review) addDifferences(d *doc.Document) {
+	for i, c := range r.Campaigns {
+		r.Searches[c.Target].differences(d, r.Differences[i])
 	}
-	return err
 }
 
 // addRest adds the changes without a row, and how the time was spent.

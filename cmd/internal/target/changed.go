@@ -59,7 +59,8 @@ func canCompare(ctx context.Context, dir, changed string) bool {
 func changedFuncs(m *rewrite.Manifest) (names []string) {
 	for _, a := range m.Annotations {
 		// A probe names a function and a statement, as in "kv.open: n++". NamedPlace extracts the function, "open".
-		if function := revision.NamedPlace(a.Doc); a.IsProbe() && function != "" {
+		isOfStatement := a.IsProbe() && !strings.Contains(a.Name, a.Doc+revision.Unreached) // and not of a limit or a type
+		if function := revision.NamedPlace(a.Doc); isOfStatement && function != "" {
 			names = append(names, a.Package+"."+function)
 		}
 	}

@@ -3,23 +3,32 @@ package revision
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 
+	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // Between returns the base of the directory now, of which the directory old has an earlier version.
 func Between(now, old string) (*Base, error) {
 	readIn := func(dir, path string) ([]byte, error) {
+		if fspath.IsDir(filepath.Join(dir, path)) { // it is a file in the other version
+			return nil, nil
+		}
 		text, err := os.ReadFile(filepath.Join(dir, path))
+		if errors.Is(err, syscall.ENOTDIR) {
+			return nil, nil
+		}
 		return text, wholefile.IgnoreMissing(err)
 	}
 	var changed []string
 	compared := map[string]bool{} // most files are in both directories
 	compare := func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".go" || !entry.Type().IsRegular() || compared[path] {
+		if err != nil || !entry.Type().IsRegular() || compared[path] {
 			return err
 		}
 		compared[path] = true
@@ -42,5 +51,6 @@ func Between(now, old string) (*Base, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newBase(now, real, changed, nil, func(_ context.Context, path string) ([]byte, error) { return readIn(old, path) })
+	read := func(_ context.Context, path string) ([]byte, error) { return readIn(old, path) }
+	return Base{read: read}.named(now, real, changed)
 }

@@ -23,8 +23,8 @@ func IsPatch(revision string) bool {
 	return extension == ".patch" || extension == ".diff"
 }
 
-// sincePatch is Since for a patch that has been applied. Only the source of a build is
-// reverted: of other files it is enough to know that they have changed.
+// sincePatch is Since for a patch that has been applied. It has to fit the Go files, go.mod and go.sum. Other files may
+// have been edited since, and their old text is then lost.
 func sincePatch(dir, name string) (*Base, error) {
 	data, err := textfile.Read(name, textfile.MaxSize)
 	if err != nil {
@@ -113,21 +113,45 @@ func (p *patch) roots(dir string) ([]root, error) {
 // revert returns what was below a root before the patch, as seen from dir.
 func (p *patch) revert(dir string, r root) (*Base, error) {
 	var changed []string
+	b := Base{Hidden: map[string]Submodule{}, former: map[string]string{}, lost: map[string]bool{}}
 	for _, name := range p.named {
-		changed = append(changed, r.local(name))
+		changed, b.lost[r.local(name)] = append(changed, r.local(name)), true
 	}
 	t := tree{root: r, text: map[string][]byte{}, now: map[string]string{}}
 	for _, f := range slices.Backward(p.files) { // a series may change a file again
-		if err := t.revert(f); err != nil {
-			return nil, err
+		name := r.local(cmp.Or(f.NewName, f.OldName))
+		if isSubmodule(f) {
+			b.Hidden[name] = Submodule{Why: "the patch has only the commits of the submodule, and git diff --submodule=diff adds its files"}
+			continue
 		}
 		changed = append(changed, r.local(f.OldName), r.local(f.NewName))
+		if f.IsBinary {
+			b.lost[name] = !f.IsNew
+			continue
+		}
+		if err := t.revert(f); err != nil {
+			if mustFit := path.Ext(name) == ".go" || path.Base(name) == "go.mod" || path.Base(name) == "go.sum"; mustFit {
+				return nil, err
+			}
+			b.lost[name] = true
+		}
 	}
-	former := map[string]string{}
 	for was, is := range t.now {
-		former[is] = was
+		b.former[is] = was
 	}
-	return newBase(dir, r.dir, changed, former, func(_ context.Context, path string) ([]byte, error) { return t.text[path], nil })
+	b.read = func(_ context.Context, path string) ([]byte, error) {
+		if b.lost[path] {
+			return nil, nil
+		}
+		return t.text[path], nil
+	}
+	return b.named(dir, r.dir, changed)
+}
+
+// isSubmodule reports whether a part of a patch changes the commit of a submodule.
+func isSubmodule(f *gitdiff.File) bool {
+	isCommit := func(l gitdiff.Line) bool { return strings.HasPrefix(l.Line, "Subproject commit ") }
+	return len(f.TextFragments) == 1 && !slices.ContainsFunc(f.TextFragments[0].Lines, func(l gitdiff.Line) bool { return !isCommit(l) })
 }
 
 // A tree is the source below a root while a patch is being reverted.
@@ -139,9 +163,6 @@ type tree struct {
 
 func (t *tree) revert(f *gitdiff.File) error {
 	named := cmp.Or(f.NewName, f.OldName)
-	if isSource := path.Ext(named) == ".go" || path.Base(named) == "go.mod" || path.Base(named) == "go.sum"; !isSource || f.IsBinary {
-		return nil
-	}
 	name := t.local(named)
 	text, err := t.read(name)
 	switch {

@@ -59,7 +59,7 @@ func checkBase(t *testing.T, dir, revision string, want map[string]string) {
 	for name, text := range want {
 		name = filepath.Join(dir, name)
 		_, changed := b.Changed[name]
-		old, err := b.Read(t.Context(), name)
+		old, err := b.Had(t.Context(), b.Former(name))
 		if !changed || err != nil || strings.ReplaceAll(string(old), "\r", "") != strings.ReplaceAll(text, "\r", "") {
 			t.Errorf("%s: changed %v, was %q (%v), want %q", name, changed, old, err, text)
 		}

@@ -9,6 +9,13 @@ import (
 // condition. Only a build that knows the old revision has this annotation.
 const Difference = "old and new differ in "
 
+// One of these may follow the place in the name of a block's probe. The rest of the name then says why the block is open
+// if no run has hit the probe.
+const (
+	Unreached = "; if never hit: " // for a probe that needs more than that its line runs
+	Unseen    = "; never hit: "    // for a change that has no place for a probe
+)
+
 var (
 	// numberedPlace matches PATH.FUNC#2, "PATH:change in FUNC" and "PATH:old and new differ in FUNC".
 	// The last two forms may end with ", line 7".

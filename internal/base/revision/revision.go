@@ -3,7 +3,6 @@ package revision
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,8 +17,26 @@ type Base struct {
 	Root    string            // top directory of the work tree
 	Changed map[string]string // files that differ from it or that git does not know, and what git calls them
 
+	// Hidden has the submodules that have changed and cannot be compared, by their directories. The files of all
+	// other submodules are in Changed.
+	Hidden map[string]Submodule
+
 	read   func(ctx context.Context, path string) ([]byte, error) // by what git called the file in the base
 	former map[string]string                                      // the old names of renamed files
+	lost   map[string]bool                                        // the files whose old text a patch does not tell
+	old    map[string]entry                                       // all files of a commit; nil for other bases
+}
+
+// A Submodule is one whose files cannot be compared with the base.
+type Submodule struct {
+	Why       string
+	IsMissing bool // it is not checked out, so even today's files are unknown
+}
+
+// IsCommit reports whether the repository around dir has a commit, branch or tag with a name.
+func IsCommit(ctx context.Context, dir, name string) bool {
+	_, err := git(ctx, dir, "rev-parse", "--quiet", "--verify", "--end-of-options", name+"^{commit}")
+	return err == nil
 }
 
 // Resolve finds the newest commit that the work tree around dir has in common with a revision. Of
@@ -50,51 +67,30 @@ func Since(ctx context.Context, dir, revision string) (*Base, error) {
 	if err != nil {
 		return nil, err
 	}
-	differ, err := git(ctx, top, "diff", "--name-status", "--find-renames", "-z", commit, "--")
-	if err != nil {
+	c := comparison{top: top, old: map[string]entry{}, former: map[string]string{}, hidden: map[string]Submodule{}}
+	if err := c.add(ctx, "", commit); err != nil {
 		return nil, err
 	}
-	fresh, err := git(ctx, top, "ls-files", "--others", "--exclude-standard", "-z")
-	if err != nil {
-		return nil, err
-	}
-	names, oldName := parseStatus(differ)
-	return newBase(dir, top, append(names, strings.Split(fresh, "\x00")...), oldName, func(ctx context.Context, path string) ([]byte, error) {
-		there, err := git(ctx, top, "--literal-pathspecs", "ls-tree", commit, "--", path)
-		if isFile := strings.HasPrefix(there, "100"); err != nil || !isFile { // by its mode
-			return nil, err
-		}
-		text, err := git(ctx, top, "show", commit+":"+path)
-		return []byte(text), err
-	})
+	return Base{Hidden: c.hidden, read: c.read, former: c.former, old: c.old}.named(dir, top, c.changed)
 }
 
-// parseStatus parses the output of git diff --name-status -z. A renamed file
-// is listed under both names.
-func parseStatus(out string) (names []string, oldName map[string]string) {
-	oldName = map[string]string{}
-	for fields := strings.Split(out, "\x00"); len(fields) > 2; fields = fields[2:] {
-		names = append(names, fields[1])
-		if strings.HasPrefix(fields[0], "R") {
-			names, oldName[fields[2]] = append(names, fields[2]), fields[1]
-			fields = fields[1:]
-		}
-	}
-	return names, oldName
-}
-
-func newBase(dir, top string, changed []string, former map[string]string, read func(context.Context, string) ([]byte, error)) (*Base, error) {
+// named completes a base with the names that the go command uses in dir. Changed and b.Hidden have paths below top.
+func (b Base) named(dir, top string, changed []string) (*Base, error) {
 	seen, err := seenFrom(dir)
 	if err != nil {
 		return nil, err
 	}
-	b := &Base{Root: seen(top), Changed: map[string]string{}, read: read, former: former}
+	hidden := b.Hidden
+	b.Root, b.Changed, b.Hidden = seen(top), map[string]string{}, map[string]Submodule{}
 	for _, name := range changed {
 		if name != "" {
 			b.Changed[seen(filepath.Join(top, filepath.FromSlash(name)))] = name
 		}
 	}
-	return b, nil
+	for name, s := range hidden {
+		b.Hidden[seen(filepath.Join(top, filepath.FromSlash(name)))] = s
+	}
+	return &b, nil
 }
 
 // seenFrom returns what the go command calls a file if it runs in dir. If that is below a
@@ -113,22 +109,31 @@ func seenFrom(dir string) (func(file string) string, error) {
 	}, err
 }
 
-// Read returns a changed Go file as it was, perhaps under another name, or nil if it is new.
-func (b *Base) Read(ctx context.Context, name string) ([]byte, error) {
-	path := b.Changed[name]
-	return b.read(ctx, cmp.Or(b.former[path], path))
+// Former returns the name that a changed file had in the base, which is its own unless it has been renamed.
+func (b *Base) Former(name string) string {
+	if former := b.former[b.Changed[name]]; former != "" {
+		return filepath.Join(b.Root, filepath.FromSlash(former))
+	}
+	return name
 }
 
-// IsRenamed reports whether a changed file had another name.
-func (b *Base) IsRenamed(name string) bool {
-	former := b.former[b.Changed[name]]
-	return former != "" && former != b.Changed[name]
-}
-
-// Had returns what the base had under the name of a changed file, or nil. Of a patch it knows only the Go files, go.mod
-// and go.sum.
+// Had returns what the base had under the name of a changed file. It returns nil if there was no such file, or if
+// [Base.IsLost] reports true.
 func (b *Base) Had(ctx context.Context, name string) ([]byte, error) {
 	return b.read(ctx, b.Changed[name])
+}
+
+// IsLost reports whether the old text of a changed file is unknown, as that of a binary file is after a patch.
+func (b *Base) IsLost(name string) bool { return b.lost[b.Changed[name]] }
+
+// IsIgnored reports whether a file of the work tree has no history, because git ignores it.
+func (b *Base) IsIgnored(name string) bool {
+	path, err := filepath.Rel(b.Root, name)
+	if b.old == nil || err != nil || !filepath.IsLocal(path) {
+		return false
+	}
+	_, isInBase := b.old[filepath.ToSlash(path)]
+	return !isInBase && b.Changed[name] == ""
 }
 
 func git(ctx context.Context, dir string, args ...string) (string, error) {

@@ -34,7 +34,7 @@ func TestSince(t *testing.T) {
 		}
 		root := strings.TrimSuffix(dir, "/p")
 		for name, want := range map[string]string{"p/p.go": "old", "fresh.go": ""} {
-			if old, err := b.Read(t.Context(), filepath.Join(root, name)); err != nil || string(old) != want {
+			if old, err := b.Had(t.Context(), filepath.Join(root, name)); err != nil || string(old) != want {
 				t.Errorf("from %s: %s was %q, want %q (%v)", dir, name, old, want, err)
 			}
 		}

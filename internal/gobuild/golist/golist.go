@@ -24,6 +24,7 @@ type Package struct {
 	Standard, DepOnly              bool
 	Module                         *packages.Module `json:",omitempty"`
 	Imports                        []string
+	DefaultGODEBUG                 string                `json:",omitempty"` // of a main package
 	ImportMap                      map[string]string     `json:",omitempty"`
 	Error                          *struct{ Err string } `json:",omitempty"`
 
@@ -33,7 +34,7 @@ type Package struct {
 	EmbedPatterns                                                  []string `json:",omitempty"`
 }
 
-const fields = "-json=ImportPath,Name,Dir,ForTest,Standard,DepOnly,Module,Imports,ImportMap,Error," +
+const fields = "-json=ImportPath,Name,Dir,ForTest,Standard,DepOnly,Module,Imports,ImportMap,Error,DefaultGODEBUG," +
 	"GoFiles,CgoFiles,IgnoredGoFiles,TestGoFiles,XTestGoFiles,CFiles,CXXFiles,MFiles,HFiles,FFiles,SFiles,SysoFiles," +
 	"EmbedFiles,TestEmbedFiles,XTestEmbedFiles,IgnoredOtherFiles,EmbedPatterns"
 
@@ -45,6 +46,17 @@ func (p *Package) Files() []string {
 		p.EmbedFiles, p.TestEmbedFiles, p.XTestEmbedFiles, p.IgnoredOtherFiles,
 	)
 	return slices.DeleteFunc(all, filepath.IsAbs) // generated for the test, in go's cache
+}
+
+// OtherSources returns the names of the package's source files that are not Go, relative to its directory.
+func (p *Package) OtherSources() []string {
+	return slices.Concat(p.CFiles, p.CXXFiles, p.MFiles, p.HFiles, p.FFiles, p.SFiles, p.SysoFiles)
+}
+
+// Sources returns the absolute names of the files that are compiled or embedded into the package.
+func (p *Package) Sources() []string {
+	all := slices.DeleteFunc(slices.Concat(p.GoFiles, p.CgoFiles, p.OtherSources(), p.EmbedFiles), filepath.IsAbs)
+	return ordered.Map(all, func(name string) string { return filepath.Join(p.Dir, name) })
 }
 
 // Path returns the import path without the test for which the package is compiled, as in "PATH [FOR.test]".

@@ -67,7 +67,7 @@ func (p *Package) metadata(byID map[string]*packages.Package) *packages.Package 
 	q := &packages.Package{
 		ID: p.ImportPath, PkgPath: p.Path(), Name: p.Name, Dir: p.Dir, ForTest: p.ForTest, Module: p.Module,
 		GoFiles:      absolute(p.GoFiles, p.CgoFiles),
-		OtherFiles:   absolute(p.CFiles, p.CXXFiles, p.MFiles, p.HFiles, p.FFiles, p.SFiles, p.SysoFiles),
+		OtherFiles:   absolute(p.OtherSources()),
 		IgnoredFiles: absolute(p.IgnoredGoFiles, p.IgnoredOtherFiles),
 		EmbedFiles:   absolute(p.EmbedFiles), EmbedPatterns: absolute(p.EmbedPatterns),
 		Imports: map[string]*packages.Package{},

@@ -112,6 +112,9 @@ func (in *inputs) sum() string {
 // sourceExtensions are those of the files that the go command looks at.
 var sourceExtensions = strings.Fields(".go .c .cc .cpp .cxx .m .h .hh .hpp .hxx .f .F .for .f90 .s .S .sx .swig .swigcxx .syso")
 
+// IsSource reports whether a file has the extension of source code, in Go or in another language.
+func IsSource(name string) bool { return slices.Contains(sourceExtensions, filepath.Ext(name)) }
+
 func (in *inputs) names() string {
 	h := sha256.New()
 	for _, dir := range slices.Sorted(maps.Keys(in.dirs)) {
@@ -128,7 +131,7 @@ func (in *inputs) names() string {
 				if info, err := d.Info(); err == nil {
 					in.note(info.ModTime())
 				}
-			case embeds || slices.Contains(sourceExtensions, filepath.Ext(name)):
+			case embeds || IsSource(name):
 				fmt.Fprintln(h, name)
 			}
 			return nil

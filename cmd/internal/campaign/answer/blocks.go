@@ -24,6 +24,7 @@ type Block struct {
 	Place     string  // names it in AcceptedFile
 	Between   *uint64 `json:",omitempty"` // the runs with a fault before it and a fault after it; nil without faults
 	AtStart   bool    `json:",omitempty"` // it runs only before the first run, where nothing is counted
+	Unseen    bool    `json:",omitempty"` // it has no probe, so no run can reach it
 
 	Why string `json:",omitempty"` // no run has reached it
 }
@@ -47,9 +48,13 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 	}
 	a.Block = b
 	begun := runsFrom(counted, q.Last)
+	_, unseen, _ := strings.Cut(first.Name, b.Place+revision.Unseen)
+	_, unreached, _ := strings.Cut(first.Name, b.Place+revision.Unreached)
 	switch end := q.Probes[len(q.Probes)-1]; {
 	case a.Broken:
 		a.Reached = max(begun, 1) // a failure of an earlier search is not among the runs
+	case unseen != "":
+		b.Why, b.Unseen = unseen, true
 	case a.Reached > 0 || s.Code == nil:
 	case begun > 0:
 		b.Why = fmt.Sprintf("%s began it, but none got to its last statement or operand, in line %d", plural.Of(begun, "run"), b.End)
@@ -58,9 +63,12 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 		s.explain(&stage, 0, end)
 		b.AtStart = revision.NamedPlace(b.Place) == "init"
 		switch {
+		case stage.Branch == nil && unreached != "":
+			b.Why, b.AtStart = unreached, false
 		case stage.Branch != nil:
 			obstacle := s.Code.withEarly(s.Description.Early).Obstacle(s.Code.Lines[end]...)
-			b.Why, b.AtStart = cmp.Or(obstacle, stage.Branch).String(), b.AtStart || obstacle == nil
+			countsStart := len(s.Description.Early) > 0 // a cluster does not, so only the name of the function tells
+			b.Why, b.AtStart = cmp.Or(obstacle, stage.Branch).String(), obstacle == nil || b.AtStart && !countsStart
 		case stage.Cause == neverRan: // the block may be only a part of its line
 			b.Why = "no run has come to it"
 		default:
@@ -136,6 +144,9 @@ func blockDoubt(open []Answer) string {
 		fate, remedy = "ran, but was not checked", "search longer, and fix or avoid what ends those runs"
 	}
 	text := fmt.Sprintf("the changed line %s %s: %s (%s, or accept the place in %s)", first.Block.Lines(), fate, first.BlockReason(), remedy, AcceptedFile)
+	if b := first.Block; b.Unseen {
+		text = fmt.Sprintf("the search cannot judge the change of %s: %s (test it in another way, and accept %s in %s)", b.File, b.Why, b.Place, AcceptedFile)
+	}
 	if len(open) > 1 {
 		text += "; also open: " + plural.Of(len(open)-1, "other block")
 	}

@@ -10,8 +10,10 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/delta"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -20,6 +22,35 @@ const (
 	differenceRuns        = 5000
 	differenceClusterRuns = 30 // each takes a second
 )
+
+// Differences say how often old and new code have decided differently in some runs.
+type Differences struct {
+	Runs  uint64
+	Items []*cover.Item // one for each changed condition that can be compared
+}
+
+// Differences returns those of this search, which has made so many runs. Earlier searches may have compared other code, or none.
+func (v *Coverage) Differences(runs uint64) Differences {
+	d := Differences{Runs: runs}
+	for k, i := range v.profile.Items {
+		if i.Difference() {
+			d.Items = append(d.Items, v.OwnItem(k, nil))
+		}
+	}
+	return d
+}
+
+// Add adds the differences of an earlier turn of the same command.
+func (d *Differences) Add(earlier Differences) {
+	d.Runs += earlier.Runs
+	for _, i := range d.Items {
+		if same := ordered.Find(earlier.Items, func(e *cover.Item) bool { return e.Key == i.Key }); same != nil {
+			for k := range min(len(i.Bins), len(same.Bins)) {
+				i.Bins[k].Hits += same.Bins[k].Hits
+			}
+		}
+	}
+}
 
 // ShortenDifferences minimizes the inputs in which old and new code differ. The author of the change
 // will read them, and the first one may have thousands of events.

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/origin"
 	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
@@ -36,33 +37,27 @@ type gate struct {
 	deadline time.Time // zero without -time
 	subjects []*subject
 	changes  map[*change.Set]*origin.Base // none in a bundle
-	hasRow   map[line]bool                // the first lines of the blocks
-}
-
-// A line is one of a file with an absolute name.
-type line struct {
-	file   string
-	number int
+	hasRow   map[string]bool              // the files with a block, by their absolute names
 }
 
 // A subject is a fuzz function, with what is known of it and the change.
 type subject struct {
 	*Tally
-	change   *change.Set     // nil in a bundle
-	files    map[string]bool // the Go files that it links
-	links    bool            // it links some of the change
-	campaign *Campaign       // of its latest turn, or nil
-	last     *campaign.Result
-	blocks   []string // the names of the changed blocks that it links
-	reaches  bool     // a run has reached a changed block
-	hasOld   bool     // it has a failure that is not known to be new
-	isDone   bool     // it gets no more turns
+	change   *change.Set      // nil in a bundle
+	files    map[string]bool  // that its build reads
+	links    bool             // it links some of the change
+	campaign *Campaign        // of its latest turn, or nil
+	last     *campaign.Result // of the same turn, but with the differences of all
+	blocks   []string         // the names of the changed blocks that it links
+	reaches  bool             // a run has reached a changed block
+	hasOld   bool             // it has a failure that is not known to be new
+	isDone   bool             // it gets no more turns
 }
 
 // Review searches some functions for the failures of a change. The time of the search counts from start, and includes
 // everything. With once, each function has a single turn.
 func (s Search) Review(ctx context.Context, functions []target.Function, start time.Time, once bool, turn Turn) (_ *Review, err error) {
-	g := &gate{Search: s, turn: turn, changes: map[*change.Set]*origin.Base{}, hasRow: map[line]bool{}}
+	g := &gate{Search: s, turn: turn, changes: map[*change.Set]*origin.Base{}, hasRow: map[string]bool{}}
 	g.Base, g.Limit, g.Functions = s.Spec.Info.Changed, s.Config.Time, g.share(functions)
 	limited, stop := context.WithCancel(ctx) // those who get it expect no other error than that of an interrupt
 	defer stop()
@@ -87,7 +82,7 @@ func (s Search) Review(ctx context.Context, functions []target.Function, start t
 
 // findSubjects finds out which functions link the change, without building any.
 func (g *gate) findSubjects(ctx context.Context) error {
-	sets := map[string]*change.Set{} // by module
+	sets := map[string]*change.Set{} // by package
 	for _, tally := range g.Functions {
 		s := &subject{Tally: tally, links: true}
 		if g.subjects = append(g.subjects, s); g.Source.Bundle != nil {
@@ -97,42 +92,36 @@ func (g *gate) findSubjects(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		module := t.Package.Module.Dir
-		if sets[module] == nil {
-			if sets[module], err = change.Since(t.Context(ctx), t.Package.Dir, t.Info.Changed); err != nil {
-				return fmt.Errorf("-changed %s: %w", t.Info.Changed, err)
-			}
-			g.changes[sets[module]] = &origin.Base{Change: sets[module]}
-		}
-		if err := s.findLinks(ctx, t, sets[module]); err != nil {
+		listing, err := t.Listing(ctx)
+		if err != nil {
 			return err
 		}
+		dir := t.Package.Dir
+		if sets[dir] == nil {
+			if sets[dir], err = change.Since(listing.Context(t.Context(ctx)), dir, t.Info.Changed); err != nil {
+				return fmt.Errorf("-changed %s: %w", t.Info.Changed, err)
+			}
+			g.changes[sets[dir]] = &origin.Base{Change: sets[dir]}
+		}
+		s.findLinks(listing, sets[dir])
 	}
 	return nil
 }
 
 // findLinks compares a change with the packages of a target. A file in the directory of one counts even if the package
 // does not have it, since it may be a sidecar or may have been removed.
-func (s *subject) findLinks(ctx context.Context, t *target.Target, set *change.Set) error {
-	listing, err := t.Listing(ctx)
-	if err != nil {
-		return err
-	}
-	s.change, s.files = set, map[string]bool{}
-	dirs, embedded := map[string]bool{}, map[string]bool{}
+func (s *subject) findLinks(listing *golist.Listing, set *change.Set) {
+	s.change, s.files, s.links = set, map[string]bool{}, len(set.Unseen) > 0
+	dirs := map[string]bool{}
 	for _, p := range listing.Packages {
-		dirs[p.Dir] = true
-		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
-			s.files[filepath.Join(p.Dir, name)] = true
-		}
-		for _, name := range p.EmbedFiles {
-			embedded[filepath.Join(p.Dir, name)] = true
+		dirs[p.Dir], s.links = true, s.links || set.Touches(p.Dir, p.EmbedPatterns)
+		for _, name := range p.Sources() {
+			s.files[name] = true
 		}
 	}
-	s.links = slices.ContainsFunc(set.Names(), func(name string) bool {
-		return dirs[filepath.Dir(name)] || embedded[name] || filepath.Base(name) == "go.mod"
+	s.links = s.links || slices.ContainsFunc(set.Names(), func(name string) bool {
+		return dirs[filepath.Dir(name)] || filepath.Base(name) == "go.mod"
 	})
-	return nil
 }
 
 // search gives the turns.
@@ -221,6 +210,9 @@ func (g *gate) take(ctx context.Context, s *subject, most time.Duration, n int) 
 		return
 	}
 	s.add(r)
+	if s.last != nil {
+		r.Differences.Add(s.last.Differences)
+	}
 	s.campaign, s.last = one.opened, r
 	g.addFailures(ctx, s)
 	g.addBlocks(ctx, s)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/coverage"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/origin"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -29,7 +30,8 @@ type Review struct {
 	Doubts      []string        // why it cannot pass, apart from the blocks
 	NoTime      []string        // what the deadline or an interrupt has cut short
 	Functions   []*Tally
-	Campaigns   []*Campaign `json:"-"` // the latest of each function that has had a turn
+	Campaigns   []*Campaign            `json:"-"` // the latest of each function that has had a turn
+	Differences []coverage.Differences `json:"-"` // for each of the Campaigns, of all turns of its function
 	Limit       time.Duration
 	Elapsed     time.Duration
 	Interrupted bool
@@ -45,18 +47,11 @@ type Failure struct {
 	Origin       origin.Origin
 }
 
-// Unjudged are changed files, or parts of them, that need no run.
+// Unjudged are changed files that need no run.
 type Unjudged struct {
 	Kind  change.Kind
 	Files []string
 }
-
-// The kinds of change that only a build tells.
-const (
-	unlinked   change.Kind = "no harness links it"
-	leftOut    change.Kind = "part of a harness, or left out by -skip or an annotation"
-	unusedName change.Kind = "a constant or variable that no instrumented function uses"
-)
 
 // failure returns the entry of a failure that a subject has had before, or nil.
 func (g *gate) failure(s *subject, f *folder.Failure) *Failure {
@@ -75,7 +70,7 @@ func (g *gate) addBlocks(ctx context.Context, s *subject) {
 			a.Broken = a.Broken || f.Reached && g.failure(s, s.last.Found[i]).Origin.Answer != origin.Old
 		}
 		b, path := *a.Block, sources.Path(a.Block.File)
-		g.hasRow[line{path, b.Line}] = true
+		g.hasRow[path] = true
 		b.File, b.Why = cmp.Or(source.InRepository(path), source.Public(b.File)), source.Public(sources.ForRepository(b.Why))
 		a.Name = fmt.Sprintf("%s:%d %s", b.File, b.Line, b.Place) // the same in harnesses of other modules
 		a.Block, a.Failures, a.Answer = &b, nil, a.Goal.Answer()
@@ -104,7 +99,7 @@ func (g *gate) conclude() {
 	isComplete := true // every function that links the change has been built
 	for _, s := range g.subjects {
 		if s.campaign != nil {
-			g.Campaigns = append(g.Campaigns, s.campaign)
+			g.Campaigns, g.Differences = append(g.Campaigns, s.campaign), append(g.Differences, s.last.Differences)
 		}
 		isComplete = isComplete && (s.last != nil || s.Skipped != "")
 		g.settle(s)
@@ -149,28 +144,16 @@ func (g *gate) settle(s *subject) {
 	s.Verdict = verdict.Account{Runs: 1, Failures: len(s.Failures), Untested: len(s.Doubts)}.Verdict()
 }
 
-// findUnjudged lists what has changed, and has no row. Unless all builds were made, a block may lack its row for that reason.
+// findUnjudged lists the changed files without a row. Unless all builds were made, one that a build reads may lack its row
+// for that reason.
 func (g *gate) findUnjudged(isComplete bool) {
 	files := map[change.Kind][]string{}
 	for set := range g.changes {
 		for _, name := range set.Names() {
-			add := func(kind change.Kind) {
-				files[kind] = append(files[kind], cmp.Or(source.InRepository(name), set.Changed[name]))
-			}
-			isLinked := slices.ContainsFunc(g.subjects, func(s *subject) bool { return s.files[name] })
-			switch kind, blocks, values := set.Describe(name); {
-			case kind != change.Code:
-				add(kind)
-			case !isLinked:
-				add(unlinked)
-			case isComplete:
-				lacksRow := func(n int) bool { return !g.hasRow[line{name, n}] }
-				if slices.ContainsFunc(blocks, lacksRow) {
-					add(leftOut)
-				}
-				if slices.ContainsFunc(values, lacksRow) {
-					add(unusedName)
-				}
+			isRead := slices.ContainsFunc(g.subjects, func(s *subject) bool { return s.files[name] })
+			if !g.hasRow[name] && (isComplete || !isRead) {
+				kind := set.Describe(name, isRead)
+				files[kind] = append(files[kind], cmp.Or(source.InRepository(name), set.Base.Changed[name], source.Public(name)))
 			}
 		}
 	}

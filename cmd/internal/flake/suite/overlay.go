@@ -43,7 +43,7 @@ func (c *Config) changes(source string) map[string]bool {
 	if !c.changed.Has(source) {
 		return nil
 	}
-	file, _ := c.changed.Own(source)
+	file := c.changed.Own(source)
 	if file == nil {
 		return nil // the go command says it better
 	}

@@ -97,11 +97,14 @@ func (l *listing) affected(base *revision.Base) []Package {
 }
 
 // changed are the packages with files that differ from the base. After a
-// change of go.mod or go.sum that is everything.
+// change of go.mod, go.sum or a submodule that cannot be compared, that is everything.
 func (l *listing) changed(base *revision.Base) (paths map[string]bool, everything bool) {
+	if len(base.Hidden) > 0 {
+		return nil, true
+	}
 	paths = make(map[string]bool)
 	for name := range base.Changed {
-		if base := filepath.Base(name); base == "go.mod" || base == "go.sum" || base == "go.work" {
+		if slices.Contains([]string{"go.mod", "go.sum", "go.work", "modules.txt"}, filepath.Base(name)) {
 			return nil, true
 		}
 		paths[l.owner(base.Root, name)] = true
