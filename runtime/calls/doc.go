@@ -128,7 +128,8 @@
 // the names and IDs that it finds in answers. Views have these limits:
 //
 //   - The order of a list is ignored, also that of the lines in a text. Any other order within a text is compared.
-//   - A list with 1,000 elements or more is not compared.
+//   - A list with 1,000 elements or more is not compared, nor what an io.Reader has after 4 MiB. The run is then not
+//     decided, unless a mask names that value.
 //   - A method that decodes into a parameter of type any is not part of a view. Wrap it in one that returns its
 //     data.
 //   - If a range has more than 16 sequence numbers, only its two ends are read.

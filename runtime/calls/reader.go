@@ -151,6 +151,9 @@ func (r reader) content(n *view.Node, from io.Reader) error {
 	if closer, ok := from.(io.Closer); ok {
 		closer.Close() // the text is whole, or err says why not
 	}
+	if len(text) == maxBytes {
+		n.Traits |= view.Cut
+	}
 	r.scalar(n, reflect.ValueOf(text))
 	return err
 }
@@ -244,6 +247,7 @@ func (r reader) elements(n *view.Node, v reflect.Value, depth int) (err error) {
 	}
 	if len(n.Parts) == maxElements { // which ones those are depends on an order that is not promised
 		n.Parts, n.Text = nil, fmt.Sprintf("%d elements or more", maxElements)
+		n.Traits |= view.Cut
 	}
 	if err == nil {
 		err = ended

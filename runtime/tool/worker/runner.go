@@ -203,9 +203,6 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
-	if why := (ijon.Run{}).Unchecked(); why != "" && r.nodes == nil && !failed && !r.exit.panicked { // nodes report that themselves
-		r.outcome.Workloads = &wire.Workloads{Undecided: 1, Why: why}
-	}
 	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:
@@ -230,6 +227,19 @@ func (r *runner) settle(failed, skipped bool, output string) {
 		r.res.Text = withRecovered(r.res.Text)
 		setViolated(&r.res, oracle, ijon.Run{}.State())
 	}
+	r.noteUnchecked()
+}
+
+// noteUnchecked makes a run without a failure undecided if a check in this process has had to forget something.
+func (r *runner) noteUnchecked() {
+	why := ijon.Run{}.Unchecked()
+	if why == "" || r.res.Ending != wire.OK {
+		return
+	}
+	if r.outcome.Workloads == nil {
+		r.outcome.Workloads = new(wire.Workloads)
+	}
+	r.outcome.Workloads.Undecided, r.outcome.Workloads.Why = 1, why
 }
 
 // withRecovered adds the run's violated annotation to the text of a failure that does not mention it.

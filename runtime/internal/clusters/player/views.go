@@ -228,6 +228,9 @@ func (h *Harness) noteFields(n *view.Node) {
 
 // diff returns the differences that count. Of a view that lacks an answer, that is the only one.
 func (h *Harness) diff(before, after *view.Node, c view.Change) (found []view.Difference) {
+	if cut := h.filter.FirstCut(before); cut != nil {
+		cannotDecide("views: " + cut.Path + " is too long to be compared (let it return less, or add the line \"mask " + cut.Path + "\" to the masks)")
+	}
 	for _, d := range view.Diff(before, after, h.filter) {
 		switch {
 		case d.Silent && !h.order.Learn:

@@ -19,7 +19,7 @@ type Node struct {
 }
 
 // Traits say what sort of node one is.
-type Traits uint8
+type Traits uint16
 
 // The traits.
 const (
@@ -31,6 +31,7 @@ const (
 	Clock                       // a time, or a duration that looks measured
 	Deadline                    // of a time that is yet to come
 	Keyed                       // of an element whose key is a name that a call has sent, or that of a machine
+	Cut                         // of a list or a text that was too long to be read in full
 )
 
 // Has reports whether there is one of some traits.
