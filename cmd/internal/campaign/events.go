@@ -134,6 +134,7 @@ func (s *search) receiveMessage(m messageReceived) {
 	case m.Crosses != nil:
 		s.cover.ReceiveCrosses(*m.Crosses)
 	case m.Funnels != nil:
+		m.Funnels.RestoreRepeatedRuns()
 		counts.Add(&s.goals.counts, m.Funnels)
 	case m.Reach != nil:
 		s.Reached(m.Reach)

@@ -35,6 +35,9 @@ func (l *Link) close() {
 
 // send writes one message. A campaign that does not read any more wants no more.
 func (l *Link) send(m *wire.Message) {
+	if m.Funnels != nil {
+		m.Funnels.OmitRepeatedRuns()
+	}
 	line, err := wire.Encode(m)
 	if err == nil {
 		_, err = l.out.Write(line)

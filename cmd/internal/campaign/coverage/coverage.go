@@ -42,6 +42,7 @@ type Coverage struct {
 	profile *cover.Profile
 	bins    []*cover.Bin  // of the profile, by number
 	owners  []*cover.Item // of each bin
+	firsts  []int         // the number of each item's first bin
 	past    past
 	growth  growthLog
 	inputs  map[string][]int // bins that each input covers, by its name
@@ -80,6 +81,7 @@ func New(c Config, d *wire.Description) (*Coverage, error) {
 		v.observe, v.workers = true, 1
 	}
 	for _, i := range v.profile.Items {
+		v.firsts = append(v.firsts, len(v.bins))
 		for k := range i.Bins {
 			v.bins = append(v.bins, &i.Bins[k])
 			v.owners = append(v.owners, i)

@@ -27,10 +27,15 @@ func (v *Coverage) Evaluations(questions []funnel.Question) progress.Evaluations
 			isHit[unit{pkg: item.Package, group: item.Group}] = true
 		}
 	}
+	isAsked := map[int]bool{} // by the index of an item
+	for _, q := range questions {
+		if q.Asked && q.IsCheck() {
+			isAsked[q.Items[0]] = true
+		}
+	}
 	all := progress.Evaluations{}
 	for index, item := range v.profile.Items {
-		isAsked := slices.ContainsFunc(questions, func(q funnel.Question) bool { return q.Asked && q.IsCheck() && q.Items[0] == index })
-		if v.mustEvaluate(item) && !isAsked {
+		if v.mustEvaluate(item) && !isAsked[index] {
 			name := item.Kind + " " + item.Title()
 			if item.Pos != "" {
 				name = item.Pos + ": " + name

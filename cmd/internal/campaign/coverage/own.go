@@ -9,10 +9,7 @@ import (
 // OwnItem returns a copy of the item at an index with only the hits of this search, as of the latest report. More has
 // further hits, by the number of their bin.
 func (v *Coverage) OwnItem(index int, more map[uint32]uint64) *cover.Item {
-	item, first := *v.profile.Items[index], 0
-	for _, earlier := range v.profile.Items[:index] {
-		first += len(earlier.Bins)
-	}
+	item, first := *v.profile.Items[index], v.firsts[index]
 	item.Bins = slices.Clone(item.Bins)
 	for k := range item.Bins {
 		item.Bins[k].Hits += more[uint32(first+k)] - v.past.bins[first+k]
