@@ -59,6 +59,7 @@ func (q *inquiry) findNeeded() {
 	if len(steps) > cause.MostSteps {
 		if q.lab.Err() == nil {
 			q.Needed = steps[len(steps)-1:]
+			q.gaps.addUntested(q.Scenario, q.Needed[0])
 		}
 		return
 	}

@@ -26,8 +26,12 @@ func (q *inquiry) delay(step int) *Cause {
 	triggers := ordered.Filter(q.base.Trail, func(p wire.Point) bool {
 		return p.Kind == wire.PointTrigger && p.Step == step && p.Machine == mark.Machine && p.At <= mark.At
 	})
+	if len(triggers) == 0 {
+		q.gaps.add(q.Scenario, step, "its trigger is no statement (let it wait for an annotation or a function)")
+		return nil
+	}
 	p, steady := q.probeOf(step)
-	if len(triggers) == 0 || !steady {
+	if !steady {
 		return nil
 	}
 	trigger := triggers[len(triggers)-1]

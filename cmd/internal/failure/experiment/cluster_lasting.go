@@ -70,7 +70,7 @@ func (q *inquiry) jointNarrowing(step int, verbs ...scenario.Verb) *narrowing {
 // lostMessage finds the one message that a network fault has to lose, or that a pause has to delay.
 func (q *inquiry) lostMessage(step int) *Cause {
 	acted := q.base.acted(step)
-	if len(acted) == 0 || len(q.Confirmed()) > 0 {
+	if len(acted) == 0 {
 		return nil
 	}
 	s := q.Scenario

@@ -18,10 +18,7 @@ type examination struct {
 	examine func(q *inquiry, step int) *Cause
 }
 
-const (
-	mostCauses   = 2
-	mostExamined = 3 // the last needed steps of each kind
-)
+const mostCauses = 2
 
 // A Depth says how much [Diagnose] looks for.
 type Depth int
@@ -34,12 +31,13 @@ const (
 // Diagnose makes the experiments on a scenario that fails with its own seed. If the budget of the lab ends, the
 // result has what is known by then, and there is no error.
 func Diagnose(l *lab.Lab, s *scenario.Scenario, depth Depth) (*Diagnosis, error) {
-	q, before := &inquiry{Scenario: s, lab: l}, l.Runs
+	q, before := &inquiry{Scenario: s, lab: l, gaps: gaps{}}, l.Runs
 	if !engine.OfScenario(s).Servers {
 		q.diagnoseNodes()
 	} else {
 		q.diagnoseCluster(depth)
 	}
+	q.gaps.withhold(&q.Diagnosis)
 	q.Runs, q.Unfinished = l.Runs-before, l.Spent()
 	if q.Unfinished {
 		return new(q.Diagnosis), nil
@@ -58,22 +56,25 @@ func (q *inquiry) try(doing string, experiment func()) {
 	}
 }
 
-// findCauses examines the needed steps, the last ones first.
+// findCauses examines the needed steps, the last ones first. It goes on when it has enough causes, because they are
+// only suspects while a needed step is unexamined.
 func (q *inquiry) findCauses(all []examination) {
 	for _, e := range all {
 		steps := ordered.Filter(q.Needed, func(i int) bool { return slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) && !q.isRepeated(i) })
-		for _, i := range slices.Backward(steps[max(0, len(steps)-mostExamined):]) {
-			if len(q.Confirmed()) == mostCauses || slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
+		for _, i := range slices.Backward(steps) {
+			if slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
 				continue
 			}
 			var c *Cause
 			q.try(fmt.Sprintf("%s (step %d)", e.doing, i), func() { c = e.examine(q, i) })
-			// What is not confirmed of an earlier step is mostly luck.
-			if c != nil && q.lab.Err() == nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) {
+			if q.lab.Err() != nil {
+				q.gaps.add(q.Scenario, i, "the time was over")
+			} else if c != nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) { // the others are mostly luck
 				q.Causes = append(q.Causes, *c)
 			}
 		}
 	}
+	q.gaps.addUncovered(q.Scenario, q.Needed, all)
 	if confirmed := q.Confirmed(); len(confirmed) > 0 {
 		q.Causes = confirmed
 	}

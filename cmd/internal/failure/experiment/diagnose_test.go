@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -27,6 +28,8 @@ type model struct {
 	late    bool   // the failure shows only after all steps
 	clock   bool   // the window is about when the machine starts again
 	lucky   bool   // only the run's own luck makes it fail
+
+	prepares scenario.Verb // unless it is Wait, only a step after one with this verb does harm
 }
 
 const (
@@ -82,7 +85,8 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		lost := x.Spare&wire.SpareLoss == 0 || step.At >= x.Until || slices.Contains(x.Except, uint32(m.needed))
 		harms := (step.Verb == scenario.Kill && !m.cut || step.Verb == scenario.PowerCut && (m.cut || m.either)) && m.window[0] <= after && after <= m.window[1] ||
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
-		if harms && (!m.lucky || x.Salt == 0) {
+		isPrepared := m.prepares == scenario.Wait || slices.ContainsFunc(s.Steps[:i], func(s scenario.Step) bool { return s.Verb == m.prepares && edit.Acts(s) })
+		if harms && isPrepared && (!m.lucky || x.Salt == 0) {
 			o.Ending = wire.Violated
 		}
 		if step.Verb == scenario.Kill && m.other > 0 && after == m.other {

@@ -17,6 +17,9 @@
 //
 // Before a cause is confirmed, something weaker is tried in its place (cluster_control.go).
 //
+// A cause stays a suspect while the failure may need a fault that was not examined (gaps.go). Once another cause is
+// confirmed, a request and a crash at a fixed time count as examined when they were left out: they only set the scene.
+//
 // Nodes have their own experiments for delays, crashes and messages (nodes.go). Their twins differ in the seed of the
 // whole run.
 //

@@ -25,6 +25,7 @@ var nodeExaminations = []examination{
 		scenario.Change, scenario.Omit, scenario.Repeat, scenario.Withhold, scenario.Replay, scenario.Forward, scenario.Impersonate,
 	}, (*inquiry).nodeLie},
 	{"leaving out the pause", []scenario.Verb{scenario.Pause}, (*inquiry).nodeTrouble},
+	{"leaving out the step", []scenario.Verb{scenario.Reset, scenario.Advance}, (*inquiry).nodeStep},
 }
 
 // diagnoseNodes finds the suspects first, because their sample says which steps are needed.
@@ -33,6 +34,9 @@ func (q *inquiry) diagnoseNodes() {
 		sample := cause.SampleNodes(q.lab, q.Scenario)
 		q.Needed = sample.Needed
 		q.Needless = sample.Needless
+		if tested := slices.Concat(sample.Needed, sample.Needless); len(tested) > 0 {
+			q.gaps.addUntested(q.Scenario, slices.Min(tested))
+		}
 		q.Suspects = trait.OnePerFunction(trait.ContrastNodes(sample.Failing, sample.Passing))
 		q.Sample = Sample{Failing: len(sample.Failing), Passing: len(sample.Passing)}
 	})
@@ -87,6 +91,17 @@ func (q *inquiry) nodeTrouble(step int) *Cause {
 	}
 	if mark.Stack != 0 {
 		c.Places = []Place{placeAt(p, mark, role, s.Action.String())}
+	}
+	return q.confirm(c, q.unchanged(), q.without(step))
+}
+
+// nodeStep tries a step that acts at no place in the code.
+func (q *inquiry) nodeStep(step int) *Cause {
+	s := q.Scenario.Steps[step]
+	c := &Cause{Kind: Message, Step: step, Change: "without that step"}
+	c.Sentence = fmt.Sprintf("the connections from %v to %v have to be reset", s.Target, s.Other)
+	if s.Verb == scenario.Advance {
+		c.Kind, c.Sentence = Delay, fmt.Sprintf("time has to pass for %v alone, here %v", s.Target, s.By)
 	}
 	return q.confirm(c, q.unchanged(), q.without(step))
 }

@@ -20,6 +20,7 @@ type inquiry struct {
 	lab   *lab.Lab
 	base  trail   // the points of the failing run
 	twins []twins // the twins of the confirmed causes
+	gaps  gaps
 }
 
 // A variant is the failing run with some change.

@@ -70,6 +70,9 @@ func reportPassage(p ijon.Passage) {
 	isAwaited := p.Missed == 0 && t.Group == compiled.GroupOf(p.Place) && spec.Set(t.Machines).Has(m)
 	passages.sent++
 	r.Stops = m > 0 && (isAwaited || passages.sent%reportsPerStop == 0)
+	if isAwaited && m > 0 {
+		markTrigger(control.BlockOf(control.HeadOf(passages.plan)))
+	}
 	r.send(m)
 }
 

@@ -126,9 +126,9 @@ func (r *reporter) point(m int, c abi.Call, site int, counts bool) {
 }
 
 // markTrigger records that the calling goroutine visits the trigger of the waiting step.
-func (r *reporter) markTrigger() {
-	if r.block.Experiment.On {
-		recordPoint(abi.Record{Step: int32(r.block.Status.Step)}, abi.Call{Where: where(), Kind: wire.PointTrigger}, 0)
+func markTrigger(block *control.Block) {
+	if block.Experiment.On {
+		recordPoint(abi.Record{Step: int32(block.Status.Step)}, abi.Call{Where: where(), Kind: wire.PointTrigger}, 0)
 	}
 }
 

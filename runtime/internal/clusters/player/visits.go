@@ -152,7 +152,7 @@ func (r *reporter) tell(m int, s visitReport) {
 	t := &r.plan.Trigger
 	matches := s.matches(t)
 	if s.asks = matches && spec.Set(t.Machines).Has(m); s.asks {
-		r.markTrigger()
+		markTrigger(r.block)
 	}
 	switch {
 	case s.asks && m == 0:
@@ -198,7 +198,11 @@ func (r *reporter) sample(s ijon.Sample) {
 		return
 	}
 	t := &r.plan.Trigger
-	visitReport{Group: s.Group, By: s.By, Stops: t.Group == s.Group && spec.Set(t.Machines).Has(m), bins: s.Bins}.report()
+	isAwaited := t.Group == s.Group && spec.Set(t.Machines).Has(m)
+	if isAwaited {
+		markTrigger(r.block)
+	}
+	visitReport{Group: s.Group, By: s.By, Stops: isAwaited, bins: s.Bins}.report()
 }
 
 // A visitReport is a visit as the harness gets it. The simulator reads only the abi.Visit, and
