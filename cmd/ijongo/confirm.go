@@ -23,6 +23,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if *n < 0 {
 		return fmt.Errorf("ijongo confirm: -n %d (at least 1)", *n)
 	}
+	arg.Judges = true
 	in, err := arg.open(ctx)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/base/owned"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -32,9 +33,10 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if o.Ending == wire.OK {
 		logTo(stderr, "the input does not fail")
 	}
+	text := scenario.FileText(converted.Format())
 	if *out != "" {
-		return writeOutput(*out, owned.Editable, converted.Format(), stdout)
+		return writeOutput(*out, owned.Editable, text, stdout)
 	}
-	_, err = stdout.Write(converted.Format())
+	_, err = stdout.Write(text)
 	return err
 }

@@ -30,6 +30,9 @@ func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal str
 	if err := write(stdout, report.Shortest(saved.Suspicions)); err != nil {
 		return err
 	}
+	if saved.MeetsKnown {
+		t.Logf("some of the runs go past a known failure, so the test needs the search's flag: %s", selfCommand("test", "-known", t.Info.Passes))
+	}
 	_, err = fmt.Fprintf(stdout, "saved %s of the goal %s in %s with %s: %s\nCommit that directory, and ijongo test replays it.\n",
 		plural.Of(saved.Bins, "bin"), goal, plural.Of(saved.Scenarios, "scenario"), plural.Of(saved.Steps, "step"), near(saved.Dir))
 	return err
@@ -37,7 +40,7 @@ func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal str
 
 // replayGoal replays the saved scenarios of a goal. They fail if one of their runs does, or if they keep too few bins.
 func (r *regressions) replayGoal(ctx context.Context, index string, w io.Writer) error {
-	result, err := closure.Check(ctx, ownSource(w), index, r.with)
+	result, err := closure.Check(ctx, ownSource(w), index, r.with, r.known)
 	if err != nil {
 		return err
 	}

@@ -166,7 +166,7 @@ Runs:
 func TestSeedsOrCoverage(t *testing.T) {
 	want := map[string][2]string{} // part of the error; the default is a flag for seeds
 	for names, errs := range map[string][2]string{
-		"ci seeds time seed slack with keep-bins": {"", ""},
+		"ci seeds time seed slack with keep-bins known": {"", ""},
 		"recipe o": {"one seed (add -seed N)", "one seed (add -seed N)"},
 		"dir annotations buggify fail-under fail-lost": {"", "is for coverage"},
 	} {

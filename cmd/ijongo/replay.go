@@ -49,6 +49,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if err := checkStop(flags, stop); err != nil {
 		return err
 	}
+	arg.Judges = true
 	in, err := openReplay(ctx, arg, *run)
 	if err != nil {
 		return err

@@ -34,6 +34,7 @@ type testFlags struct {
 	buggify     uint64
 	with        list
 	keepBins    float64
+	known       string
 	gates       gates
 	seeding     seeding
 }
@@ -45,6 +46,7 @@ func (f *testFlags) set() *flag.FlagSet {
 	fs.Uint64Var(&f.buggify, "buggify", 1, "let `SEED` decide which //ijon:buggify annotations fire; 0 turns them all off")
 	withFlag(fs, &f.with)
 	fs.Float64Var(&f.keepBins, "keep-bins", 0, "fail if the scenarios that ijongo cmin -goal has saved hit less than `PERCENT` of the saved bins of a goal (default 50)")
+	regexpFlag(fs, &f.known, "known", "accept failures whose message matches `REGEXP` in the scenarios and goals that a search with -known has saved; may be repeated")
 	f.gates.flags(fs)
 	f.seeding.flags(fs)
 	return fs
@@ -73,7 +75,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 	if err != nil {
 		return err
 	}
-	regressions.sidecars = f.annotations
+	regressions.sidecars, regressions.known = f.annotations, f.known
 	if err := regressions.demandBins(f.keepBins); err != nil {
 		return err
 	}

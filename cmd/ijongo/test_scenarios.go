@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -38,6 +39,7 @@ type regressions struct {
 	early    map[stored.Test]format.Replay // the verdicts from before go test
 
 	sidecars    []string // of -annotations
+	known       string   // of -known
 	testsFailed bool     // go test has failed, or a gate of its coverage
 }
 
@@ -183,7 +185,7 @@ func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer)
 	if t.IsGoal() {
 		return r.replayGoal(ctx, t.File, w)
 	}
-	argv := append(r.withFlags(), "-q", t.File)
+	argv := slices.Concat(r.withFlags(), r.knownFlags(t), []string{"-q", t.File})
 	if !t.InGoTest || len(r.sidecars) == 0 {
 		return runReplay(ctx, argv, w, w)
 	}
@@ -198,6 +200,19 @@ func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer)
 		flags = append(flags, "-annotations", sidecar)
 	}
 	return runReplay(ctx, append(flags, argv...), w, w)
+}
+
+// knownFlags returns the flag -known for the replay of a scenario that a search with that flag has saved. It never
+// accepts the failure that the scenario expects, because the scenario would then pass as fixed.
+func (r *regressions) knownFlags(t stored.Test) []string {
+	if r.known == "" || !t.IsScenario {
+		return nil
+	}
+	s, err := judge.ReadScenario(t.File)                                                         // the replay reports an error
+	if err != nil || !s.KnownIsOfSearch() || regexp.MustCompile(r.known).MatchString(s.Expect) { // the flag has compiled it
+		return nil
+	}
+	return []string{"-known", r.known}
 }
 
 // withFlags returns the flags -with of a replay.

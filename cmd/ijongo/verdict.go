@@ -95,7 +95,10 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *rules.Ver
 			in.Target.Logf("%s", shortPaths(idle.Error()))
 		}
 	}
-	if known := in.Target.Info.Passes; known != "" && v.Result == rules.Fixed {
+	switch known := in.Target.Info.Passes; {
+	case in.KnownFails && v.Result == rules.FailsOtherwise:
+		in.Target.Logf("%s", report.KnownCounts(known))
+	case !in.KnownFails && known != "" && v.Result == rules.Fixed:
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
 	return printOutcome(ctx, w, in, o, account, report.Verdict(s, v)+more)

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/command/closure"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/cover/table"
 )
 
@@ -22,13 +23,20 @@ func Shortest(suspicions []closure.Shortest) string {
 	})
 }
 
+// KnownCounts says why the line "known" of a saved scenario has not accepted a failure, and how to accept it.
+func KnownCounts(pattern string) string {
+	return "the -known of a search accepts no failure in a regression test (to accept those, add the flag " + quote.Line(quote.Shell("-known", pattern)) + ")"
+}
+
 // Goal says which bins the saved scenarios of a goal still hit. The flags are those that a replay needs.
 func Goal(result *closure.Result, keepBins float64, flags []string) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("goal %s: %d of %s hit, in %s of %s", result.Goal, result.Hit(),
 			plural.Of(result.Bins, "saved bin"), plural.Of(result.Runs, "run"), plural.Of(result.Scenarios, "scenario"))
 		if result.Known != "" {
-			d.Line(`failures that match %q are ignored (once they are fixed, delete the line "known" of each scenario)`, result.Known)
+			d.Line("failures that match %q are ignored", result.Known)
+		} else if result.KnownToSearch != "" && len(result.Failures) > 0 {
+			d.Line("%s", KnownCounts(result.KnownToSearch))
 		}
 		for _, f := range result.Failures {
 			if f.Sought != "" {

@@ -43,7 +43,7 @@ func triggeredSteps(s *scenario.Scenario) (lines []string) {
 	}
 	for i, step := range s.Steps {
 		if step.When != nil || len(s.Steps) <= reportedSteps {
-			lines = append(lines, fmt.Sprintf("%2d  %v", i, step))
+			lines = append(lines, fmt.Sprintf("%2d  %v%s", i, step, doc.If(step.Rejected, ", %s", s.Rejection())))
 		}
 	}
 	return lines[max(len(lines)-reportedSteps, 0):]

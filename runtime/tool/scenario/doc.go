@@ -51,6 +51,9 @@
 //   - "preempt 25%": at that share of locks and channels, other goroutines run first. Due messages then arrive
 //     together. "preempt 25% everywhere" adds the other statements that a trigger can name.
 //
+// A file that ijongo saves begins with a comment that announces the comment "# end". [Parse] refuses a text that has the
+// first without the second, because it is cut off.
+//
 // # Recorded effects
 //
 // In the line "ready", a cluster is ready when Setup is done and the servers have printed the text of
@@ -65,6 +68,9 @@
 //   - "succeeded": the call returned no error. For nodes, the request was answered.
 //   - "met MsgApp", only for nodes: the step met this kind of message, or this file. Messages ahead of that kind
 //     arrive first.
+//
+// A request that got an error in the failing run says so: "was rejected" for nodes, and "got an error" for a cluster.
+// That is no effect, and a replay does not ask for it.
 //
 // A cluster's step waits up to two minutes for the first two effects, unless it acts right at its trigger. A fault
 // also waits for a call that succeeded.

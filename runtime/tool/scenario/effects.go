@@ -3,9 +3,11 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -60,7 +62,7 @@ func (s Step) Recordable() Effects {
 func (s *Scenario) Forget() {
 	s.Ready = 0
 	for i := range s.Steps {
-		s.Steps[i].Achieved = 0
+		s.Steps[i].Achieved, s.Steps[i].Rejected = 0, false
 	}
 }
 
@@ -70,6 +72,8 @@ func (p *parser) effect(s *Step) bool {
 	at := p.pos()
 	var e Effects
 	switch {
+	case p.rejection(s):
+		return true
 	case p.take("succeeded"):
 		e = Succeeded
 	case p.take("followed"):
@@ -91,6 +95,30 @@ func (p *parser) effect(s *Step) bool {
 		p.fail(at, "this step cannot have the effect %q (delete it and its comma)", e)
 	}
 	s.Achieved |= e
+	return true
+}
+
+// Rejection returns the words for a request that has got an error. The call of a cluster may have taken effect all the
+// same, for example after a timeout, so it is not called rejected.
+func (s *Scenario) Rejection() string {
+	if s.OfNodes {
+		return "was rejected"
+	}
+	return "got an error"
+}
+
+// rejection reads the clause of [Scenario.Rejection], and reports whether there is one.
+func (p *parser) rejection(s *Step) bool {
+	at, words := p.pos(), strings.Fields(p.s.Rejection())
+	isWord := func(t token, word string) bool { return !t.quoted && t.text == word }
+	if !slices.EqualFunc(ordered.Head(p.tokens, len(words)), words, isWord) {
+		return false
+	}
+	p.tokens = p.tokens[len(words):]
+	if s.Verb != Do {
+		p.fail(at, "only a request can have the clause %q (delete it and its comma)", p.s.Rejection())
+	}
+	s.Rejected = true
 	return true
 }
 

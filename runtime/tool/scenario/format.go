@@ -25,6 +25,9 @@ func (s *Scenario) Format() []byte {
 		if achieved := step.Achieved & step.Recordable(); achieved != 0 { // an edit may have changed the action
 			b.WriteString(", " + achieved.String())
 		}
+		if step.Rejected && step.Verb == Do {
+			b.WriteString(", " + s.Rejection())
+		}
 		if step.Seed != DefaultSeed(i) && !s.OfNodes {
 			fmt.Fprintf(&b, ", seed %d", step.Seed)
 		}

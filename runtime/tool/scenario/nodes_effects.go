@@ -17,6 +17,13 @@ func (s *Scenario) IsShrunk() bool {
 	return hasFailureRate && len(s.Steps) <= maxSteps
 }
 
+// IsLoose reports whether s is a recorded failure of nodes that is long, or that was never shrunk. No other run would
+// have the effects of all its steps, so each effect only has to come with some seed.
+func (s *Scenario) IsLoose() bool {
+	hasFailed := s.Seeds > 0 || s.Run != 0 && s.Expect != ""
+	return s.OfNodes && hasFailed && !s.IsShrunk()
+}
+
 // HasRecord reports whether the step has a clause that describes the failing run, such as "was ready" or "met MsgApp".
 func (s Step) HasRecord() bool { return s.Achieved != 0 || s.Met != "" }
 

@@ -57,8 +57,12 @@ func Parse(text []byte) (*Scenario, error) {
 	if isUTF16(text) {
 		return nil, Pos{1, 1}.Errorf("the text is UTF-16 (save it as UTF-8)")
 	}
-	p := &parser{s: new(Scenario), seen: map[string]int{}}
-	for i, s := range splitLines(text) {
+	lines := splitLines(text)
+	p := &parser{s: &Scenario{isFramed: hasLine(lines, openingLine)}, seen: map[string]int{}}
+	if p.s.isFramed && !hasLine(lines, endLine) {
+		return nil, cutOff(lines, "ijongo has saved it with a line that marks its end, which is missing")
+	}
+	for i, s := range lines {
 		if p.line = lex(s, i+1); len(p.tokens) > 0 {
 			p.statement()
 		}

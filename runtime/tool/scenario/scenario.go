@@ -91,7 +91,8 @@ type Scenario struct {
 	// Limit is the -timeout of the search, if the failure was a hang. Replays use it in place of the default.
 	Limit time.Duration
 
-	values []placedValue
+	values   []placedValue
+	isFramed bool // its text has the comments of [FileText]
 }
 
 // Stages says how many stages of a suspicion the recorded run has passed.
@@ -174,6 +175,7 @@ type Step struct {
 	Seed   uint64 // mixed with that of the scenario, it seeds the cluster from here on
 
 	Achieved Effects // in the run that failed
+	Rejected bool    // the request got an error in that run, so it need not succeed in a replay
 }
 
 // A Trigger is the nth visit of a state after the step before.

@@ -36,6 +36,10 @@ const EnvConfig = draw.EnvConfig
 // known. Those of annotations and of a simulated cluster do not end the run.
 const EnvKnown = "IJONGO_KNOWN"
 
+// EnvKnownFails names the environment variable that, if not empty, lets a requested run fail at its end if it has gone
+// past a failure of [EnvKnown]. The pattern then only keeps that failure from hiding a later one.
+const EnvKnownFails = "IJONGO_KNOWN_FAILS"
+
 // EnvSet names the environment variable with the settings of a cluster that no search is to
 // draw: a line NAME=VALUE for each.
 const EnvSet = "IJONGO_SET"

@@ -3,6 +3,7 @@
 package worker
 
 import (
+	"os"
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -23,11 +24,14 @@ type server struct {
 	gains    *gains       // nil unless the server counts the coverage of bytes or nodes
 	played   *wire.Played // of the run in progress, if nodes have read its input
 	failed   error
+
+	knownFails bool // see [wire.EnvKnownFails]
 }
 
 func newServer(r *runner, link *Link, cover *coverage) *server {
 	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
 	s := &server{link: link, run: r, cover: cover, declared: slices.ContainsFunc(ijon.Items(), declaresSituations)}
+	s.knownFails = os.Getenv(wire.EnvKnownFails) != ""
 	if cover.shared != nil && r.executor == nil {
 		s.gains = newGains()
 	}
@@ -65,6 +69,9 @@ func (s *server) next() ([]byte, bool) {
 }
 
 func (s *server) done(input []byte, o *wire.Outcome) {
+	if passed := s.run.outcome.Passed; s.knownFails && o.Ending == wire.OK && len(passed) > 0 {
+		*o = *violation(&passed[0])
+	}
 	s.feedback.Read(s.run.counters)
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})

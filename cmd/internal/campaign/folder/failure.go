@@ -102,6 +102,8 @@ type Failure struct {
 	Shrunk    bool   `json:"-"` // by an earlier campaign, to the end, so this one does not shrink it again
 	Committed bool   `json:"-"` // testdata has a scenario with its name, which stays as it is
 
+	marksEnd bool // the file of Scenario has the comments of [scenario.FileText], which those of earlier releases lack
+
 	kept *keptReason // why the run is in kept/; nil for a failure, and for a run that an earlier release has kept
 }
 
@@ -163,7 +165,7 @@ func (f *Failure) SetInput(in repro.Input, d *wire.Description) {
 	if !f.Steps {
 		return
 	}
-	f.Scenario = string(in.Scenario.Format())
+	f.Scenario, f.marksEnd = string(in.Scenario.Format()), true
 	for _, step := range in.Scenario.Steps {
 		if step.When != nil && !step.When.Window() {
 			f.Chain = append(f.Chain, step.When.String())
@@ -196,6 +198,14 @@ func (f *Failure) EditScenario(d *wire.Description, change func(*scenario.Scenar
 		change(s)
 		f.SetInput(repro.InputOf(s), d)
 	}
+}
+
+// ScenarioText returns the content of the file with the failure's scenario.
+func (f *Failure) ScenarioText() []byte {
+	if f.marksEnd {
+		return scenario.FileText([]byte(f.Scenario))
+	}
+	return []byte(f.Scenario)
 }
 
 // ScenarioPath returns the file of the failure's scenario, or "" if it has none.

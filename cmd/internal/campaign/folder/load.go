@@ -74,7 +74,8 @@ func (f *Failure) Decode(files map[string][]byte) error {
 // readScenario sets the scenario to the content of its file, which is nil if the failure has none. The judge reports a
 // malformed one.
 func (f *Failure) readScenario(text []byte) {
-	if f.Scenario = string(text); f.Scenario != "" {
+	bare := scenario.BareText(text)
+	if f.Scenario, f.marksEnd = string(bare), len(bare) < len(text); f.Scenario != "" {
 		f.Parsed, f.malformed = scenario.Parse(textfile.Decode(text))
 	}
 }

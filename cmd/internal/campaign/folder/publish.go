@@ -74,6 +74,6 @@ func ScenariosBeside(inputs string) string {
 func (f *Failure) PublishScenario(inputs string, last LastVersion) (err error) {
 	isLast := func(old []byte) bool { return bytes.Equal(old, last.scenario) }
 	f.GoFile = filepath.Join(f.Dir, goFile)
-	f.ScenarioFile, err = writeBeside(filepath.Join(ScenariosBeside(inputs), f.Name), judge.ScenarioExt, []byte(f.Scenario), isLast)
+	f.ScenarioFile, err = writeBeside(filepath.Join(ScenariosBeside(inputs), f.Name), judge.ScenarioExt, f.ScenarioText(), isLast)
 	return err
 }

@@ -46,7 +46,7 @@ func (f *Failure) Save(failures string, d *wire.Description) error {
 		timelineFile: timelineText(f.Timeline),
 	}
 	if f.Scenario != "" {
-		files[scenarioFile] = []byte(f.Scenario)
+		files[scenarioFile] = f.ScenarioText()
 	}
 	if len(f.Records) > 0 {
 		var err error

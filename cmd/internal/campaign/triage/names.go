@@ -202,7 +202,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 	f.Shrunk = old.Steps && (old.Cause != nil || !t.Kind.Servers) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
-	f.Committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)
+	f.Committed = committed != nil && (old.Dir == "" || !bytes.Equal(committed, old.ScenarioText()))
 	return f, nil
 }
 

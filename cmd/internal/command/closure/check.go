@@ -25,7 +25,8 @@ const clusterSeeds = 4
 type Result struct {
 	Goal                  string
 	Scenarios, Runs, Bins int
-	Known                 string    // the pattern of the failures that the scenarios ignore
+	Known                 string    // the pattern of the failures that the user has accepted for this replay
+	KnownToSearch         string    // the line "known" of the scenarios, which accepts nothing
 	Lost                  []string  // the saved bins that no run has hit
 	Failures              []Failure // at most one of each scenario
 	Suspicions            []Suspicion
@@ -62,8 +63,9 @@ func (r *Result) Hit() int {
 // Kept returns the percentage of the saved bins that are still hit, or that a fix has made impossible.
 func (r *Result) Kept() float64 { return 100 * float64(r.Bins-len(r.Lost)) / float64(r.Bins) }
 
-// Check replays the scenarios of an index, with other versions of some dependencies.
-func Check(ctx context.Context, source target.Source, path string, with []string) (*Result, error) {
+// Check replays the scenarios of an index, with other versions of some dependencies. If their search had the flag
+// -known, it accepts the failures that match known, which may be "".
+func Check(ctx context.Context, source target.Source, path string, with []string, known string) (*Result, error) {
 	x, err := readIndex(path)
 	if err != nil {
 		return nil, err
@@ -74,7 +76,10 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 			return nil, err
 		}
 	}
-	runner, err := runnerFor(ctx, source, files[0], with) // all are of one build
+	if files[0].Build.Known == "" {
+		known = ""
+	}
+	runner, err := runnerFor(ctx, source, files[0], with, known) // all are of one build
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +88,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
+	c := &checker{Goal: x.Goal, Scenarios: len(files), Known: known, KnownToSearch: files[0].Build.Known, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
 	c.follow(runner.Harness(d), x, files)
 	seeds := c.kind.Others
 	if c.kind.Costly {
@@ -109,7 +114,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	return &c.Result, nil
 }
 
-func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, with []string) (*process.Runner, error) {
+func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, with []string, known string) (*process.Runner, error) {
 	t, err := source.OpenScenario(ctx, f)
 	if err == nil {
 		err = t.UseVersions(ctx, with)
@@ -117,6 +122,7 @@ func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, wit
 	if err != nil {
 		return nil, err
 	}
+	t.Info.Passes = known
 	b, err := t.Build(ctx)
 	if err != nil {
 		return nil, err

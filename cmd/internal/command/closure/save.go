@@ -25,6 +25,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -34,6 +35,7 @@ type Saved struct {
 	Scenarios, Steps, Bins int
 	Suspicions             []Shortest
 	Missing                []string // bins that were hit or saved before, and that no passing run hits now
+	MeetsKnown             bool     // a saved run goes past a known failure
 }
 
 // A Shortest is the saved scenario of a suspicion.
@@ -49,6 +51,9 @@ type candidate struct {
 	outcome wire.Outcome
 	hit     map[string]bool
 }
+
+// meetsKnown reports whether a run has gone past a known failure. Its scenario then fails in a test without -known.
+func meetsKnown(o wire.Outcome) bool { return o.Touched != nil && o.Touched.Class == verdict.Known }
 
 type saver struct {
 	*target.Target
@@ -289,8 +294,12 @@ func (s *saver) play(ctx context.Context, run *scenario.Scenario) (*candidate, e
 }
 
 // choose returns few candidates that hit all that any does. Each is cut after the last bin that no other hits.
+// A run that goes past a known failure is a candidate only for a bin that no other run hits.
 func (s *saver) choose(ctx context.Context) (chosen []*candidate, err error) {
 	slices.SortStableFunc(s.candidates, ordered.By(func(a *candidate) int { return len(a.Steps) }))
+	isClean := func(c *candidate) bool { return !meetsKnown(c.outcome) }
+	clean := ordered.Filter(s.candidates, isClean)
+	s.candidates = append(clean, slices.DeleteFunc(s.candidates, func(c *candidate) bool { return isClean(c) || len(s.onlyIn(c, clean)) == 0 })...)
 	sets := make([][]int, len(s.candidates))
 	for i, c := range s.candidates {
 		for n, bin := range s.wanted {
@@ -332,12 +341,13 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 		if s.Info.Timeout > process.DefaultTimeout {
 			c.Limit = s.Info.Timeout
 		}
+		saved.MeetsKnown = saved.MeetsKnown || meetsKnown(c.outcome)
 		bins := s.onlyIn(c, chosen[:i])
 		stages := s.stagesAmong(bins)
 		if c.Stages = (scenario.Stages{}); len(stages) > 0 && !s.kind.Servers { // the line is only for nodes
 			c.Stages = scenario.Stages(stages[0])
 		}
-		text := c.Format()
+		text := scenario.FileText(c.Format())
 		e := entry{File: fileName(text), Bins: bins}
 		for _, passed := range stages {
 			saved.Suspicions = append(saved.Suspicions, Shortest{passed, filepath.Join(dir, e.File), c.Steps})

@@ -24,7 +24,7 @@ func (s *saver) shorten(ctx context.Context, c *candidate, bins []string, limit 
 	budget, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	h := s.runner.Harness(s.desc).Touching()
-	l := lab.New(budget, h, func(o wire.Outcome) bool { return hasAll(s.bins.hitBy(o), bins) })
+	l := lab.New(budget, h, func(o wire.Outcome) bool { return s.replaces(o, c, bins) })
 	best, err := engine.FailureOf(h, repro.InputOf(c.Scenario)).Shrink(budget, l, shrink.Goal{})
 	if err != nil && (ctx.Err() != nil || !errors.Is(err, context.DeadlineExceeded)) {
 		return nil, err
@@ -34,10 +34,15 @@ func (s *saver) shorten(ctx context.Context, c *candidate, bins []string, limit 
 	passing.ForgetRuns()
 	passing.Saw = nil
 	shorter, err := s.play(ctx, passing)
-	if err != nil || hasAll(shorter.hit, bins) {
+	if err != nil || s.replaces(shorter.outcome, c, bins) {
 		return shorter, err
 	}
 	return c, nil // its runs do not repeat
+}
+
+// replaces reports whether a run hits some bins, and goes past a known failure only if the candidate does too.
+func (s *saver) replaces(o wire.Outcome, c *candidate, bins []string) bool {
+	return hasAll(s.bins.hitBy(o), bins) && (!meetsKnown(o) || meetsKnown(c.outcome))
 }
 
 func hasAll(hit map[string]bool, bins []string) bool {
@@ -55,7 +60,7 @@ func (s *saver) bisect(ctx context.Context, c *candidate, bins []string) (*candi
 		switch {
 		case err != nil:
 			return nil, err
-		case !hasAll(shorter.hit, bins):
+		case !s.replaces(shorter.outcome, c, bins):
 			tooFew = len(prefix.Steps)
 		default:
 			c = shorter

@@ -153,6 +153,8 @@ func (in *Input) decode() ([]byte, error) {
 func (in *Input) Save(path string, input []byte) error {
 	if folder.IsGoFile(in.text) { // that of a scenario has been unwrapped
 		input = args.NoteOf(in.text).AddTo(args.Signature(in.Args).GoFile(input))
+	} else if in.IsScenario() {
+		input = scenario.FileText(input)
 	}
 	return owned.Write(path, input, 0o644)
 }

@@ -31,6 +31,10 @@ type Options struct {
 	Whole   bool          // a long timeline is not shortened
 	Timeout time.Duration // of a run; 0 is twice that of the campaign
 
+	// Judges says that the command asks whether the input passes. Only Known then accepts a failure, and not the line
+	// "known" that a search has written into a scenario. Other commands still run past such failures without notice.
+	Judges bool
+
 	folder.BuildFlags // those that are set; the paths of sidecars are relative to the current directory
 }
 
@@ -44,6 +48,8 @@ type Input struct {
 	Target   *target.Target
 	Binary   *build.Binary
 	Engine   engine.Kind
+
+	KnownFails bool // the failures of the scenario's line "known" count; see [Options.Judges]
 
 	command string
 	runner  *process.Runner
@@ -149,6 +155,9 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	t, timeout := in.Target.Process(b), cmp.Or(o.Timeout, 2*in.Target.Info.Timeout)
 	if o.Whole {
 		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
+	}
+	if in.KnownFails = o.Judges && o.Known == "" && in.Kind == Scenario && in.Scenario.KnownIsOfSearch(); in.KnownFails {
+		t.Env = append(t.Env, wire.EnvKnownFails+"=1")
 	}
 	in.Binary, in.runner = b, process.NewRunner(t, timeout)
 	in.Executable = t.Binary

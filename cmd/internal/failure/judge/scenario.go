@@ -24,7 +24,7 @@ func ReadScenario(path string) (*Scenario, error) {
 
 // ParseScenario parses the text of a file, in any encoding that an editor may have saved.
 func ParseScenario(path string, text []byte) (*Scenario, error) {
-	s, err := scenario.Parse(textfile.Decode(text))
+	s, err := scenario.ParseFile(path, textfile.Decode(text))
 	if err != nil {
 		return nil, fmt.Errorf("%s:%w", path, err)
 	}

@@ -18,8 +18,18 @@ func Record(s *scenario.Scenario, p *wire.Played) {
 	for i := range min(len(s.Steps), len(p.Achieved)) {
 		s.Steps[i].Achieved = scenario.Effects(p.Achieved[i])
 	}
+	recordRejections(s, p)
 	if rules.Drawn(s) {
 		forgetLuck(s, p.Failed)
+	}
+}
+
+// recordRejections marks the requests that have got an error, which would otherwise read as if they had been done.
+func recordRejections(s *scenario.Scenario, p *wire.Played) {
+	for _, i := range p.Failed {
+		if i < len(s.Steps) {
+			s.Steps[i].Rejected = true
+		}
 	}
 }
 
@@ -60,7 +70,9 @@ func RecordNodes(s *scenario.Scenario, p *wire.Played) {
 	s.Ready = p.Ready
 	s.Saw = nil
 	s.Stages = scenario.Stages(p.Stages)
-	if !s.IsShrunk() { // the scenario has so many steps that no other run would have all their effects
+	recordRejections(s, p)
+	if !s.IsShrunk() {
+		recordLoosely(s, p)
 		return
 	}
 	var implied scenario.Effects
@@ -84,5 +96,20 @@ func RecordNodes(s *scenario.Scenario, p *wire.Played) {
 		if step.Met != "" || step.Every != "" {
 			s.Saw = p.Saw
 		}
+	}
+}
+
+// recordLoosely records only whether each step has acted. The scenario has so many steps that the kinds of message which
+// they meet, and the work that precedes them, are mostly luck.
+func recordLoosely(s *scenario.Scenario, p *wire.Played) {
+	for i := range min(len(s.Steps), len(p.Achieved)) {
+		s.Steps[i].Achieved = scenario.Effects(p.Achieved[i]) &^ scenario.FollowedWork
+		if s.Steps[i].Achieved&scenario.Succeeded != 0 {
+			s.Steps[i].Achieved = scenario.Succeeded
+		}
+	}
+	const laterLines = 4096 // such as "fails" and "run"
+	if len(s.Format())+laterLines > scenario.MaxSize {
+		s.Forget()
 	}
 }

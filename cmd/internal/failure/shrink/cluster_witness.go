@@ -19,7 +19,7 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 	return witness{
 		Scenario: s, text: o.Text, acted: p.Acted, failed: p.Failed, length: time.Duration(p.Digest.Length),
 		missed: p.Missed != nil, late: p.Recovering >= time.Second,
-		played: &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build, Ready: p.Ready, Achieved: p.Achieved},
+		played: &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build, Ready: p.Ready, Achieved: p.Achieved, Failed: p.Failed},
 	}
 }
 

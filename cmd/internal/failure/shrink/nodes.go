@@ -111,7 +111,7 @@ func (k *nodeShrinker) finish() error {
 		k.rate(RateSeeds)
 		return k.lab.Err()
 	}
-	// The rate comes first, because RecordNodes records effects only in a scenario that has a rate.
+	// The rate comes first, because RecordNodes records all effects only in a scenario that has a rate.
 	k.rate(nodeRateSeeds)
 	if k.lab.Same(o) {
 		s := k.result.Scenario.Clone()

@@ -39,7 +39,7 @@ func (r sections) steps(d *doc.Document) {
 	d.Line("%s", title)
 	for _, i := range steps {
 		named := slices.Contains(needed, i) && len(r.Diagnosis.Controls) > 0 // controls call steps by their numbers
-		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(named, "  # step %d", i).If(slices.Contains(needless, i), "  # the run fails without it too"))
+		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(r.Scenario.Steps[i].Rejected, ", %s", r.Scenario.Rejection()).If(named, "  # step %d", i).If(slices.Contains(needless, i), "  # the run fails without it too"))
 	}
 	if waits > 0 && len(steps) > 0 {
 		d.Quote(OtherSteps(waits, 0))

@@ -128,8 +128,8 @@ func (a audit) doubt(step int) string {
 	callFailed := lacks&scenario.Succeeded != 0 && a.Status.Results[step].Status == operation.Failed
 	cameTooEarly := lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready
 	switch {
-	case callFailed:
-		return a.failureOfRequest(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
+	case callFailed && !s.Rejected:
+		return a.failureOfRequest(step) + ` (if the failure needs its success, correct the call and add ", succeeded"; if not, add ", got an error")`
 	case a.hasRecords():
 		return "" // the step lacked the other effects in the recorded run too
 	case cameTooEarly:

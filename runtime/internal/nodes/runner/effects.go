@@ -87,8 +87,17 @@ func (r *Runner) reportEffects(p *wire.Played, part course.Part) {
 			p.Met[part.Step] = name
 		}
 	}
-	if lack := r.lackOf(s, actual); lack != "" {
+	isRejected := actual.Rejected && actual.Effects == 0 // another node of the step may have accepted it
+	if isRejected {
+		p.Failed = append(p.Failed, part.Step)
+	}
+	switch lack := r.lackOf(s, actual); {
+	case lack != "":
 		r.reportLoss(p, part, fmt.Sprintf("%q has lost its effect: %s", s.Action, lack))
+	case isRejected && !s.Rejected && r.latest.scenario.Expect != "":
+		why := fmt.Sprintf("%q does no work: the node rejects the request (adapt the step; if it is meant to be rejected, add %q)",
+			s.Action, ", "+r.latest.scenario.Rejection())
+		p.Doubtful = append(p.Doubtful, wire.Idle{Step: part.Step, Why: why})
 	}
 }
 
@@ -162,5 +171,5 @@ func (r *Runner) wasAccepted(s *scenario.Step, now environment.Achievement) bool
 	// A shrunk failure may record no effects. Its requests were probably accepted, or shrinking would have removed them.
 	saved := r.latest.scenario
 	isShrunkWithoutRecords := saved.IsShrunk() && !slices.ContainsFunc(saved.Steps, scenario.Step.HasRecord)
-	return isShrunkWithoutRecords && now.Effects == 0
+	return isShrunkWithoutRecords && now.Effects == 0 && !s.Rejected
 }

@@ -149,7 +149,7 @@ func (g *goTest) load(path string) (*translation, error) {
 		return nil, err
 	}
 	// Parse the text here, because translate would take a scenario without its first line for a byte input.
-	if _, err := scenario.Parse(text); err != nil {
+	if _, err := scenario.ParseFile(path, text); err != nil {
 		return nil, fmt.Errorf("%s:%w", path, err)
 	}
 	return g.translate(text)

@@ -28,7 +28,12 @@ import (
 // the runs for it in this process.
 func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 	runs := max(neighbor.Runs(s.Fails, s.Seeds, rules.TestMiss), neighbor.LeastRuns)
-	v, err := neighbor.Search{Scenario: s, Runs: runs}.Judge(g.playEach)
+	play, advice := rules.Player(g.playEach), clockAdvice()
+	if s.KnownIsOfSearch() {
+		play = g.playAccepting(run.KnownBy(os.Getenv(wire.EnvKnown)))
+		advice += fmt.Sprintf("\nthe line known accepts no failure in a regression test (to accept those of the search, set %s=%q)", wire.EnvKnown, s.Build.Known)
+	}
+	v, err := neighbor.Search{Scenario: s, Runs: runs}.Judge(play)
 	failOn(t, err)
 	switch v.Account().Verdict() {
 	case verdict.Failed:
@@ -36,7 +41,7 @@ func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 		if v.Variant != nil {
 			how = fmt.Sprintf("passes as written, but fails %s:\n\n%s", v.Variant.How, v.Variant.Format())
 		}
-		worker.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, clockAdvice()))
+		worker.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, advice))
 	case verdict.Inconclusive: // go test has only one exit code for both
 		doubt := v.Inconclusive()
 		why := strings.TrimPrefix(doubt.Msg, rules.NoLongerApplies+": ") // the reason alone says what to do
@@ -79,13 +84,21 @@ func sourceStates(t *testing.T, check string) bool {
 
 // playEach is a [rules.Player].
 func (g *goTest) playEach(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
-	return func(yield func(wire.Outcome, error) bool) {
-		inputs(func(input []byte) bool { return yield(g.outcomeOf(input)) })
+	return g.playAccepting(func(*run.Failure) bool { return true })(inputs)
+}
+
+// playAccepting returns a player whose runs fail at their end if they have gone past a failure that the function does
+// not accept. A nil function accepts none.
+func (g *goTest) playAccepting(accepts func(*run.Failure) bool) rules.Player {
+	return func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
+		return func(yield func(wire.Outcome, error) bool) {
+			inputs(func(input []byte) bool { return yield(g.outcomeOf(input, accepts)) })
+		}
 	}
 }
 
 // outcomeOf runs an input. A violation or a panic does not fail the test, because a neighbor may show another bug.
-func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
+func (g *goTest) outcomeOf(input []byte, accepts func(*run.Failure) bool) (o wire.Outcome, err error) {
 	_, o.Played, err = g.Read(input)
 	if err != nil || o.Played.Refused != nil {
 		return o, err
@@ -101,6 +114,10 @@ func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
 		o.Played.Workloads = result.Workloads
 	}()
 	err = g.Run(input, &result)
+	isUnaccepted := func(f run.Failure) bool { return accepts == nil || !accepts(&f) }
+	if i := slices.IndexFunc(result.Passed, isUnaccepted); result.Failure == nil && i >= 0 {
+		result.Failure = &result.Passed[i]
+	}
 	if result.Failure != nil {
 		o.Ending = wire.Violated
 		o.Check = result.Failure.Check

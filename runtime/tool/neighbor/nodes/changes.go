@@ -142,6 +142,7 @@ func (t *trial) insertAction(i int, a scenario.Action) {
 		AtOnce:   true,
 		Action:   original.Action,
 		Achieved: original.Achieved,
+		Rejected: original.Rejected,
 	})
 }
 

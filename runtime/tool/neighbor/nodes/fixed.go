@@ -41,7 +41,10 @@ func (s *search) conclude() error {
 		return nil
 	}
 	provesNothing := t.speculative || s.distance(t) == useless
-	if provesNothing || !recordsFailure(s.Scenario) {
+	// A step that a person has written may never have worked. But a rejected request has at least reached its node.
+	isUnproven := func(loss wire.Idle) bool { return !slices.Contains(s.written.played.Failed, loss.Step) }
+	onlyRejects := len(s.wasted) > 0 && !slices.ContainsFunc(s.written.losses, isUnproven)
+	if provesNothing || !recordsFailure(s.Scenario) && !onlyRejects {
 		return nil
 	}
 	t, err := s.withSuccessors(t)

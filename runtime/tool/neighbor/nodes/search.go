@@ -4,9 +4,12 @@ package nodes
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,6 +25,8 @@ type search struct {
 	Search
 	player  rules.Player
 	verdict *rules.Verdict // on the scenario as written; the search only counts its runs there
+
+	wasted map[scenario.Pos]bool // the steps of verdict.Wasted, by the position that a neighbor keeps
 
 	// What the neighbors have shown:
 	failed      *trial       // the neighbor that fails as expected, or nil
@@ -57,6 +62,10 @@ const (
 func (s *search) run() error {
 	if !s.isTaken() {
 		s.runsLeft += max(s.Runs-controlRuns-1, 0) // conclude needs the control runs, and one run for IsRemoved
+	}
+	s.wasted = map[scenario.Pos]bool{}
+	for _, idle := range s.verdict.Wasted {
+		s.wasted[s.Scenario.Steps[idle.Step].Pos] = true
 	}
 	s.written = &trial{Scenario: s.Scenario.WithRelativeCues()}
 	s.learn(s.written, s.verdict.Outcome.Played)
@@ -218,19 +227,27 @@ func (s *search) play(batch []*trial, yield func(*trial, wire.Outcome) bool) err
 // learn stores the result of a trial's run, and adds it to the combined results.
 func (s *search) learn(t *trial, p *wire.Played) {
 	t.played = p
+	isLoose, hasFailed := s.Scenario.IsLoose(), recordsFailure(s.Scenario)
 	for _, idle := range p.Idle {
 		// If the scenario records nothing, every step has to have an effect, unless it only ends a fault.
-		mustAct := !idle.Repair && !recordsFailure(s.Scenario)
-		if idle.Lost || t.missedTrigger(idle.Step) || mustAct {
+		mustAct := !idle.Repair && !hasFailed
+		if idle.Lost && !isLoose || t.missedTrigger(idle.Step) || mustAct || s.isWasted(t, idle) {
 			t.losses = append(t.losses, idle)
 		}
 	}
+	t.losses = append(t.losses, ordered.Filter(p.Doubtful, func(idle wire.Idle) bool { return s.isWasted(t, idle) })...)
+	slices.SortStableFunc(t.losses, func(a, b wire.Idle) int { return a.Step - b.Step })
 	for _, name := range p.Saw {
 		s.namesInUse[name] = true
 	}
 	for state, hasCome := range p.Evaluated {
 		s.evaluated[state] = s.evaluated[state] || hasCome
 	}
+}
+
+// isWasted reports whether the step of a trial stands for one that has not worked with any seed of the scenario.
+func (s *search) isWasted(t *trial, idle wire.Idle) bool {
+	return !idle.Repair && s.wasted[t.Steps[idle.Step].Pos]
 }
 
 // timeouts returns a multiple of the protocol's timeout.

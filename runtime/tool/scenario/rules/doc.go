@@ -12,7 +12,8 @@
 // A scenario passes only if each step has had an effect with some seed. These are the exceptions:
 //
 //   - A heal, start, release or resume may be needless.
-//   - So may any step of a corpus entry, or of converted bytes that are not shrunk.
+//   - So may any step of a corpus entry.
+//   - In a failure that is not shrunk, or of nodes and longer than 40 steps, steps are judged by their kind (wasted.go).
 //   - A fault of a link or a disk has to meet a packet or a call only if its step says "was felt". But jitter and
 //     "only 3rd packet" have to delay a packet if a person has written the scenario, which then has none of the lines
 //     machines, ready, fails and watch.

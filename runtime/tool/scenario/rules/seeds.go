@@ -8,7 +8,6 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -54,6 +53,9 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 			v.Outcome = o
 			v.Exact = o.Played != nil && o.Played.Hash == s.Run
 		}
+		if o.Ending == wire.OK && o.Played.Refused == nil {
+			v.disuse.add(s, o.Played)
+		}
 		switch {
 		case Expected(s, o):
 			v.fail(Fails, seed, o)
@@ -77,6 +79,10 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 		default:
 			v.pass(s, o)
 		}
+	}
+	if v.Wasted = v.disuse.wasted(s); v.Result == Fixed && len(v.Wasted) > 0 {
+		v.Result = Ineffective
+		v.Idle = v.Wasted
 	}
 	if v.Result == Ineffective {
 		v.Why = v.Idle[0].Why
@@ -109,7 +115,7 @@ func (v *Verdict) pass(s *scenario.Scenario, o wire.Outcome) {
 		return
 	}
 	v.Missed = nil
-	switch lost := ordered.Filter(o.Played.Idle, func(i wire.Idle) bool { return i.Lost }); {
+	switch lost := Lost(s, o.Played); {
 	case len(lost) > 0:
 		if v.passes == 0 && (len(v.Idle) == 0 || lost[0].Step >= v.Idle[0].Step) { // the run that got furthest says most
 			v.Result = Ineffective

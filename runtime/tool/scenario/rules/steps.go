@@ -5,6 +5,7 @@ package rules
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -32,7 +33,7 @@ func TookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
 	if o.Ending != wire.OK {
 		return false
 	}
-	if p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {
+	if p.Refused != nil || p.Missed != nil || len(Lost(s, p)) > 0 {
 		return false
 	}
 	return mayIdle(s) || !slices.ContainsFunc(p.Idle, isFault)
@@ -40,9 +41,17 @@ func TookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
 
 // inBoth returns the elements of a whose steps are also in b.
 func inBoth(a, b []wire.Idle) []wire.Idle {
-	return slices.DeleteFunc(slices.Clone(a), func(ours wire.Idle) bool {
-		return !slices.ContainsFunc(b, func(theirs wire.Idle) bool { return theirs.Step == ours.Step })
-	})
+	isInB := stepsOf(b)
+	return slices.DeleteFunc(slices.Clone(a), func(i wire.Idle) bool { return !isInB[i.Step] })
+}
+
+// stepsOf returns the set of the indexes of some steps.
+func stepsOf(idle []wire.Idle) map[int]bool {
+	steps := make(map[int]bool, len(idle))
+	for _, i := range idle {
+		steps[i.Step] = true
+	}
+	return steps
 }
 
 // mayIdle reports whether a scenario can pass although some steps have no effect. In a failure of nodes, the
@@ -58,7 +67,13 @@ func mayMiss(s *scenario.Scenario) bool { return s.OfNodes && Drawn(s) && s.Expe
 
 func isFault(i wire.Idle) bool { return !i.Repair }
 
-func isLost(i wire.Idle) bool { return i.Lost }
+// Lost returns the steps that have lacked a recorded effect in a run, if each run of s is asked for those.
+func Lost(s *scenario.Scenario, p *wire.Played) []wire.Idle {
+	if s.IsLoose() {
+		return nil
+	}
+	return ordered.Filter(p.Idle, func(i wire.Idle) bool { return i.Lost })
+}
 
 // PosOf returns where a scenario has the mistake that a run of it has shown. It is zero if no line has it.
 func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {

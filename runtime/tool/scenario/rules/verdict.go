@@ -50,6 +50,7 @@ type Verdict struct {
 	StageIsGone bool // if Inapplicable: no run passes an early stage of the scenario's suspicion
 
 	Doubtful []wire.Idle // the steps without recorded effects that may have lost theirs, in every run that passed
+	Wasted   []wire.Idle // the steps that no longer work with any seed, if the scenario is long or records no effects
 
 	First        wire.Outcome // the run with the scenario's own seed
 	Refused      bool         // the harness makes no run of the scenario
@@ -58,6 +59,7 @@ type Verdict struct {
 
 	passes int // the runs of the scenario as written that have passed with all recorded effects
 	blamed int // 1 + the step of Why
+	disuse disuse
 }
 
 // NewVerdict returns the verdict on a scenario that has had no run yet.
