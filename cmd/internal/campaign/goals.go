@@ -72,7 +72,7 @@ func (s *search) countForGoals(o wire.Outcome) {
 	case o.Ending == wire.OK:
 		end.Class = o.Touched.Class
 	case s.triage.Class(&o) != "":
-		end.Class = verdict.Known
+		end.Class, end.Known = verdict.Known, []string{o.Key}
 	}
 	for _, bin := range o.LastBins {
 		s.goals.lastHits[bin]++
@@ -140,6 +140,11 @@ func (s *search) answers(account *wire.Account) []answer.Answer {
 	of := answer.Search{
 		Description: s.desc, Questions: s.goals.questions, Counts: s.goals.counts, Nearest: s.goals.nearest, Account: account,
 		Item: func(index int) *cover.Item { return s.cover.OwnItem(index, s.goals.lastHits) },
+	}
+	for _, a := range s.aside.counts {
+		if a.Class == wire.Known {
+			of.Known = append(of.Known, a.Key)
+		}
 	}
 	for _, f := range s.found {
 		of.Found = append(of.Found, answer.Found{

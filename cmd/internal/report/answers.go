@@ -27,6 +27,7 @@ func (o *Search) Answers(r *campaign.Result) string {
 func addAnswers(d *doc.Document, p *progress.Progress, dir string, isCutShort bool) {
 	defer addBlocks(d, answer.Blocks(p.Answers))
 	answers := answer.Others(p.Answers)
+	addOtherFailures(d, answers, dir)
 	for i := range answers {
 		if a := &answers[i]; p.Goal != "" || a.IsOpen() && !isCutShort {
 			addFunnel(d, a, dir)
@@ -40,13 +41,42 @@ func addAnswers(d *doc.Document, p *progress.Progress, dir string, isCutShort bo
 	}
 	for _, a := range answers {
 		reason := doc.F("%s", doc.Words(a.Reason())).If(!a.Asked, " (not asked for)")
-		if a.Answer == verdict.Breaks {
-			reason = reason.Plus(": %s", doc.Code(near(dir, a.Breaking()[0].File)))
+		if breaking := a.Breaking(); len(breaking) > 0 {
+			reason = reason.Plus(": %s", doc.Code(near(dir, breaking[0].File)))
+		}
+		var bounds []string
+		if a.Answer == verdict.Held && p.Goal == "" { // or else its funnel has them
+			bounds = a.BoundLines()
 		}
 		if d.Markdown {
-			d.Item("%s: **%s**, %s", doc.Code(a.Name), a.Answer, reason)
-		} else {
-			d.Row("%s\t%s\t%s", a.Name, a.Answer, reason)
+			d.Item("%s: **%s**, %s%s", doc.Code(a.Name), a.Answer, reason, doc.If(bounds != nil, "; %s", doc.Words(strings.Join(bounds, "; "))))
+			continue
+		}
+		d.Row("%s\t%s\t%s", a.Name, a.Answer, reason)
+		for _, line := range bounds {
+			d.Row("\t\t%s", line)
+		}
+	}
+}
+
+// addOtherFailures adds a line for each failure that does without some goal, with the stage that it lacks. The answers
+// to those goals come after it, so that nobody takes them for the result of the search.
+func addOtherFailures(d *doc.Document, answers []answer.Answer, dir string) {
+	const mostGoals = 4
+	if len(answers) == 0 {
+		return
+	}
+	for i, f := range answers[0].Failures { // each answer lists all of the search
+		var lacked []string
+		for k := range answers {
+			if a := &answers[k]; a.Asked && i < len(a.Failures) && !a.Failures[i].Reached {
+				lacked = append(lacked, a.Lacked(a.Failures[i]))
+			}
+		}
+		if lacked != nil {
+			d.Gap()
+			d.Line("a run fails with %s, %s: %s", doc.Words(f.Key), doc.Words(strings.Join(plural.Some(lacked, mostGoals), ", ")),
+				commandOn("replay", filepath.Join(dir, f.File)))
 		}
 	}
 }
@@ -58,6 +88,9 @@ func addFunnel(d *doc.Document, a *answer.Answer, dir string) {
 	lines := stageLines(a)
 	for _, m := range a.Missed {
 		lines = append(lines, doc.F("%s%s: %s", m.Text, doc.If(m.Pos != "", " at %s", m.Pos), m.Why))
+	}
+	for _, line := range a.BoundLines() {
+		lines = append(lines, doc.F("%s", line))
 	}
 	if text := a.SharedText(); text != "" {
 		lines = append(lines, doc.F("%s", text))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -133,7 +134,13 @@ func (s *Store) facts(d *doc.Document) {
 	}
 	for _, g := range s.Goals {
 		d.Fact("goal", "%s: %s%s", doc.Name(g.Name), g.Answer(),
-			doc.If(g.Reached > 0, "; %s reached it, and %d of them passed", plural.Of(g.Reached, "run"), g.Passed))
+			doc.If(g.Reached > 0, "; %s reached it, and %d of them passed%s", plural.Of(g.Reached, "run"), g.Passed, answer.WaysOf(g)))
+		if g.Answer() != verdict.Held && g.Answer() != verdict.Undecided {
+			continue
+		}
+		for _, line := range answer.BoundsOf(g) {
+			d.Fact("goal", "%s: %s", doc.Name(g.Name), doc.Words(line))
+		}
 	}
 	d.Fact("failures", "%d%s", len(s.Failures), doc.If(s.Dropped > 0, ", and %d for which shards had no room (see their logs)", s.Dropped))
 }
@@ -184,7 +191,11 @@ func (s *Store) incomplete(d *doc.Document, label string) {
 		say("most runs that did some work have not got through their checks (the shards' logs say why)")
 	}
 	for _, g := range s.Goals.Open() {
-		if len(s.Failures) == 0 {
+		switch lacks := answer.Lacks(g); {
+		case len(s.Failures) > 0:
+		case g.Passed > 0 && lacks != "":
+			say("no passing run of the goal %s has had %s (search longer)", g.Name, lacks)
+		default:
 			say("the goal %s has held in no shard (the shards' logs say why)", g.Name)
 		}
 	}

@@ -19,8 +19,9 @@ type Counter struct {
 	marks   []mark             // by bin
 	visited map[ijon.ID]*tally // nil if no question is about visits
 	traits  traits
-	runs    uint64   // since the last call of Take
-	all     []uint64 // those with each trait
+	runs    uint64    // since the last call of Take
+	all     []uint64  // those with each trait
+	passed  []Passage // of the latest run
 }
 
 // A mark says what a hit of a bin means.
@@ -33,8 +34,12 @@ type mark struct {
 // A tally has the counts of one question.
 type tally struct {
 	*Question
-	depth      Depth // of the run in hand
-	hasDropped bool  // that run has had no room for an attempt
+	depth      Depth         // of the run in hand
+	hasDropped bool          // that run has had no room for an attempt
+	stages     []wire.Moment // when it has first passed each stage
+	reachedAt  wire.Moment   // when it has first got to the depth Reach
+
+	bounds bounds
 
 	due     wire.Funnel // since the last call of Take
 	deepest Depth       // of all runs
@@ -115,14 +120,15 @@ func (c *Counter) Visit(id ijon.ID) {
 
 // An Ending is the rest of what a counter needs to know of a run.
 type Ending struct {
-	Class  verdict.Class // Known also if the run has gone past a known failure
-	Key    string        // of its failure
-	Traits []wire.Trait
-	Faults *ijon.Faults         // or nil
-	Late   []string             // the keys of the suspicions that it has completed only after a final check had passed
-	Origin uint64               // the same for runs that vary one another
-	Size   int                  // in any unit, to prefer short runs
-	Keep   func() *wire.Outcome // returns the run with its input; nil if it is no example
+	Class     verdict.Class // Known also if the run has gone past a known failure
+	Key       string        // of its failure
+	Traits    []wire.Trait
+	Faults    *ijon.Faults         // or nil
+	Known     []string             // the keys of the known failures that it has met, in their order
+	Chronicle *wire.Chronicle      // nil for a plain fuzz function, and for a run that has ended its process
+	Origin    uint64               // the same for runs that vary one another
+	Size      int                  // in any unit, to prefer short runs
+	Keep      func() *wire.Outcome // returns the run with its input; nil if it is no example
 }
 
 // End counts the run in hand. It reports whether that has got further than any earlier run, or is the first to pass
@@ -131,17 +137,21 @@ func (c *Counter) End(e Ending) (isNews bool) {
 	traits := c.traits.number(e.Traits)
 	c.runs++
 	c.all = countEach(c.all, traits)
+	c.passed = c.passed[:0]
+	c.date(e.Chronicle)
 	for i := range c.tallies {
 		t := &c.tallies[i]
 		t.due.Level(int(t.depth)).Runs++
+		t.countFailures(&e)
 		passes := t.countEnding(&e)
 		if !t.IsBlock() { // a change may have a thousand
+			c.notePassage(t, &e, passes)
 			t.countTraits(traits, int(e.Origin%mostOrigins))
 			isNews = t.keepNearest(&e, passes) || isNews
 		} else if t.depth >= t.Reach && e.Faults != nil && slices.ContainsFunc(t.Probes, e.Faults.Surround) {
 			t.due.Between++
 		}
-		t.depth, t.hasDropped = 0, false
+		t.depth, t.hasDropped, t.stages, t.reachedAt = 0, false, t.stages[:0], wire.Moment{}
 	}
 	return isNews
 }
@@ -159,15 +169,34 @@ func (t *tally) countTraits(traits []int, origin int) {
 	}
 }
 
-// countEnding counts how the run has ended, and reports whether it has passed.
-func (t *tally) countEnding(e *Ending) (passes bool) {
-	if e.Class == verdict.Fail {
-		f := t.due.Failure(e.Key)
+// countFailures counts the failures of the run, each with or without all stages.
+func (t *tally) countFailures(e *Ending) {
+	isComplete := t.depth >= t.Last
+	count := func(f *wire.FailingRuns, hasAllStages bool) {
 		f.Stages = max(f.Stages, t.depth.Stages())
-		if t.depth >= t.Last {
+		if hasAllStages {
 			f.Runs++
+		} else {
+			f.Without++
 		}
 	}
+	if e.Class == verdict.Fail {
+		count(t.due.Failure(e.Key), isComplete)
+	}
+	isUnjudged := e.Class == verdict.Untold || e.Class == verdict.Pass && e.Chronicle != nil && e.Chronicle.IsCut
+	if t.Suspicion == nil || isUnjudged {
+		return
+	}
+	for i, key := range e.Known {
+		count(t.due.KnownFailure(key), isComplete && i >= t.reachedAt.Known) // a later stage is not its cause
+	}
+	if !isComplete {
+		t.due.Others++
+	}
+}
+
+// countEnding counts how the run has ended, and reports whether it has passed.
+func (t *tally) countEnding(e *Ending) (passes bool) {
 	ends := &t.due.Ends
 	switch {
 	case t.depth < t.Reach:
@@ -176,11 +205,11 @@ func (t *tally) countEnding(e *Ending) (passes bool) {
 		ends.Failed++
 	case e.Class == verdict.Known:
 		ends.Known++
-	case e.Class == verdict.Untold:
+	case e.Class == verdict.Untold && !t.isCheckedDespiteExcuse(e.Chronicle), t.needsChecks(e.Chronicle) && e.Chronicle.IsCut:
 		ends.Excused++
 	case t.hasDropped && t.IsCheck(): // the attempt that it has dropped might have been complete
 		ends.Dropped++
-	case t.Suspicion != nil && slices.Contains(e.Late, t.Suspicion.Key):
+	case t.isLate(e.Chronicle):
 		ends.Late++
 	default:
 		ends.Passed++
@@ -220,6 +249,7 @@ func (c *Counter) Take() *wire.Funnels {
 			deepest.Traits, deepest.Origins = c.traits.counts(t.shared), t.origins
 		}
 		t.due.Name = t.Name
+		t.due.Bounds, t.due.Ways = t.bounds.take()
 		due.Each = append(due.Each, t.due)
 		t.due, t.shared, t.origins = wire.Funnel{}, nil, nil
 	}

@@ -5,6 +5,7 @@ package funnel
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -108,6 +109,13 @@ func ofGoal(goal string, items []ijon.Item, annotations []ijon.Annotation, place
 	}
 	return all
 }
+
+// HasGoals reports whether this program has a goal or a suspicion that the user has written.
+var HasGoals = sync.OnceValue(func() bool {
+	isWritten := func(goal string) bool { return goal != "" && goal != ijon.ChangeGoal && goal != ijon.MutantGoal }
+	return slices.ContainsFunc(ijon.Items(), func(i ijon.Item) bool { return isWritten(i.Goal) }) ||
+		slices.ContainsFunc(ijon.Annotations(), func(a ijon.Annotation) bool { return isWritten(a.Goal) })
+})
 
 // Places returns the places of the stages of this program's suspicions, by their keys.
 func Places() map[string][]ijon.ID {

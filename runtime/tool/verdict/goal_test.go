@@ -2,7 +2,10 @@
 
 package verdict
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
 func TestGoals(t *testing.T) {
 	for _, c := range []struct {
@@ -14,6 +17,10 @@ func TestGoals(t *testing.T) {
 		{Goal{Reached: 9}, Undecided, Inconclusive},
 		{Goal{Reached: 9, Passed: 1}, Held, Passed},
 		{Goal{Reached: 9, Passed: 2, AtLeast: 3}, Undecided, Inconclusive},
+		{Goal{Reached: 9, Passed: 9, Ways: 2, AtLeast: 3}, Undecided, Inconclusive},
+		{Goal{Reached: 9, Passed: 9, Bounds: Bounds{Faults: []FaultBound{{Kind: "lose", Needed: true}}}}, Undecided, Inconclusive},
+		{Goal{Reached: 9, Passed: 9, Bounds: Bounds{Checks: []CheckBound{{Name: "equal", Needed: true}}}}, Undecided, Inconclusive},
+		{Goal{Reached: 9, BrokenAsKnown: true}, BreaksAsKnown, Passed},
 		{Goal{Reached: 9, Passed: 8, Broken: true}, Breaks, Failed},
 	} {
 		a := Account{Runs: 10, Goals: Goals{c.goal}}
@@ -34,5 +41,21 @@ func TestGoalHoldsInAnyShard(t *testing.T) {
 	}
 	if len(first.Open()) != 3 {
 		t.Errorf("Plus has changed its receiver: %+v", first)
+	}
+}
+
+func TestShardsEarnAnAnswerTogether(t *testing.T) {
+	shard := func(kill, pause uint64) Goals {
+		return Goals{{Name: "a", Reached: 1, Passed: 1, Bounds: Bounds{Faults: []FaultBound{
+			{Kind: "kill", Needed: true, Limit: time.Minute, Tried: 1, AtLimit: kill},
+			{Kind: "pause", Needed: true, Limit: time.Minute, Tried: 1, AtLimit: pause},
+		}}}}
+	}
+	first := shard(1, 0)
+	if got := first.Plus(shard(0, 1))[0].Answer(); got != Held {
+		t.Errorf("with both long faults: %s", got)
+	}
+	if got := first.Plus(shard(1, 0))[0].Answer(); got != Undecided {
+		t.Errorf("without a long pause: %s", got)
 	}
 }

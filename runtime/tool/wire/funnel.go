@@ -2,6 +2,8 @@
 
 package wire
 
+import "github.com/ijongo/ijongo/runtime/tool/verdict"
+
 // Funnels say how far some runs have got towards the goals of their search; see package funnel.
 type Funnels struct {
 	Runs   uint64
@@ -17,6 +19,13 @@ type Funnel struct {
 	Between  uint64        `json:",omitempty"` // of a changed block: the runs with a fault before it and a fault after it
 	Failures []FailingRuns `json:",omitempty"`
 	Nearest  Nearest       `json:",omitzero"`
+
+	Bounds verdict.Bounds `json:",omitzero"`
+	Ways   []uint32       `json:",omitempty"` // a set of hashes: the ways on which the passing runs have reached it
+
+	// These show whether a known failure belongs to a suspicion:
+	Known  []FailingRuns `json:",omitempty"` // the runs that have ended with one, or have gone past it
+	Others uint64        `json:",omitempty"` // the runs that have been judged without passing all stages
 }
 
 // A Level counts the runs that have got equally far.
@@ -35,15 +44,16 @@ type Ends struct {
 	Excused uint64 `json:",omitempty"` // from some checks, or those could not decide
 	Known   uint64 `json:",omitempty"` // they have met a failure that is known or set aside, and may have gone past it
 	Dropped uint64 `json:",omitempty"` // they had no room for all attempts at a suspicion that must never be complete
-	Late    uint64 `json:",omitempty"` // they have completed a suspicion only after a final check had passed
+	Late    uint64 `json:",omitempty"` // they have reached it only after a check that would have seen its harm
 	Failed  uint64 `json:",omitempty"`
 }
 
 // FailingRuns are the runs that have failed with one key.
 type FailingRuns struct {
-	Key    string `sum:"key"`
-	Stages int    `sum:"max"` // that the furthest of them has passed
-	Runs   uint64 // those that have passed all stages
+	Key     string `sum:"key"`
+	Stages  int    `sum:"max"` // that the furthest of them has passed
+	Runs    uint64 // those that have passed all stages
+	Without uint64 `json:",omitempty"` // the others
 }
 
 // Nearest is the best example of the runs of a funnel.
@@ -62,6 +72,11 @@ func (f *Funnel) Level(depth int) *Level {
 // Failure is like Level for the runs that have failed with a key.
 func (f *Funnel) Failure(key string) *FailingRuns {
 	return findOrAdd(&f.Failures, FailingRuns{Key: key}, func(r FailingRuns) bool { return r.Key == key })
+}
+
+// KnownFailure is like Failure for a failure that is not reported.
+func (f *Funnel) KnownFailure(key string) *FailingRuns {
+	return findOrAdd(&f.Known, FailingRuns{Key: key}, func(r FailingRuns) bool { return r.Key == key })
 }
 
 // A TraitCount counts the runs that have a trait.

@@ -64,7 +64,7 @@ func (w *Worker) classify(o *wire.Outcome) {
 	if o.Ending != wire.OK {
 		return
 	}
-	w.Counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork)
+	w.Counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork && !w.isExcusedAtGoal())
 	if len(ran.Passed) > 0 {
 		w.Counts.Known++
 	}

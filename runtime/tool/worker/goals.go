@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -21,12 +22,20 @@ func newGoalCounter(goal string) *funnel.Counter {
 	return funnel.NewCounter(questions, ijon.Items())
 }
 
-// shareBins copies the bins of the runs in this process to the shared memory, if the program has goals. The campaign
-// then knows how far a run had got that ends the process.
-func shareBins(r *runner) {
+// watchBins passes on the first hit of each bin in the runs of this process, if the program has goals. Nodes date it for
+// their chronicle. The shared memory gets it so that the campaign knows how far a run had got that ends the process.
+func watchBins(r *runner, config wire.Config) {
+	var listeners []func(bin uint32)
 	hasGoal := func(i ijon.Item) bool { return i.Goal != "" && i.Goal != ijon.MutantGoal }
 	if r.shared != nil && r.executor == nil && slices.ContainsFunc(ijon.Items(), hasGoal) {
-		ijon.Run{}.OnBin(r.shared.NoteBin)
+		listeners = append(listeners, r.shared.NoteBin)
+	}
+	if listeners != nil {
+		ijon.Run{}.OnBin(func(bin uint32) {
+			for _, note := range listeners {
+				note(bin)
+			}
+		})
 	}
 }
 
@@ -44,7 +53,8 @@ func (w *Worker) countGoals(o *wire.Outcome) {
 		}
 	}
 	ran := &w.run.outcome
-	end := funnel.Ending{Class: classForGoals(o, ran), Key: o.Key, Traits: ran.Traits, Faults: ran.Faults, Late: ran.Late, Origin: ran.Origin, Size: len(w.attempt.Input)}
+	end := funnel.Ending{Class: classForGoals(o, ran), Key: o.Key, Traits: ran.Traits, Faults: ran.Faults, Origin: ran.Origin, Size: len(w.attempt.Input)}
+	end.Chronicle, end.Known = ran.Chronicle, w.knownKeys(o)
 	if o.Ending != wire.OK && (w.class(o) != "" || w.tooFine(o)) {
 		end.Class = verdict.Known
 	}
@@ -55,6 +65,28 @@ func (w *Worker) countGoals(o *wire.Outcome) {
 	if w.goals.End(end) {
 		w.sendFunnels()
 	}
+	w.trials.Ran(ran.Chronicle, w.goals.Passages(), ran.KeepAsBase)
+}
+
+// knownKeys returns those of the known failures that the run in hand has gone past, and of one that has ended it.
+func (w *Worker) knownKeys(o *wire.Outcome) (keys []string) {
+	for _, f := range w.run.outcome.Passed {
+		keys = append(keys, ijon.ViolationKey(f.Check, f.State))
+	}
+	if o.Ending != wire.OK && w.class(o) == wire.Known {
+		keys = ordered.Add(keys, o.Key)
+	}
+	return keys
+}
+
+// HasTrial reports whether the next drawn run may be a trial; see package trial.
+func (w *Worker) HasTrial() bool { return w.trials.HasWork() }
+
+// isExcusedAtGoal reports whether the harness has excused the run in hand, which has reached a goal that was asked for.
+// The search has chosen to go there, so that is no reason to doubt the other runs.
+func (w *Worker) isExcusedAtGoal() bool {
+	isAsked := func(p funnel.Passage) bool { return p.Asked }
+	return w.goals != nil && w.run.outcome.Waived && slices.ContainsFunc(w.goals.Passages(), isAsked)
 }
 
 // classForGoals is stricter than classOf: a run that has gone past a known failure does not show that a goal holds.

@@ -109,7 +109,7 @@ func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.
 	cover := newCoverage(covered, config.Worker)
 	ijon.Enable()
 	r := newRunner(call, e, shared)
-	shareBins(r)
+	watchBins(r, config)
 	defer ijon.Run{}.OnBin(nil) // before the shared memory goes
 	if e.Executor == nil {
 		r.mutate(config.Mutant)

@@ -6,7 +6,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -68,6 +70,7 @@ type Worker struct {
 	cover   *coverage
 	gains   *gains          // nil if an executor makes the runs
 	goals   *funnel.Counter // nil if the search has nothing to answer
+	trials  *trial.Planner
 	Notes   *feedback.Notes
 	usual   usualWork
 	reaches []mutantCount // the runs that reach each mutant
@@ -93,6 +96,7 @@ func newWorker(newDriver func(*Worker) (Driver, error), r *runner, config wire.C
 		w.gains = newGains()
 	}
 	w.goals = newGoalCounter(config.Goal)
+	w.trials = trial.NewPlanner(mutate.NewRNG(config.Seed+uint64(config.Shard)<<32+1, config.Worker, config.Restarts))
 	if w.driver, err = newDriver(w); err != nil {
 		return nil, err
 	}
@@ -120,6 +124,9 @@ func (w *Worker) next() ([]byte, bool) {
 		w.finish()
 		return nil, false
 	}
+	if a.Drawn {
+		w.trials.Prepare()
+	}
 	r := w.run
 	r.request.Drawn, r.causes = a.Drawn, a.Causes
 	r.adopts = r.nodes != nil && a.Imported
@@ -145,8 +152,8 @@ func (w *Worker) done(_ []byte, o *wire.Outcome) {
 		w.account.book(w.run, a, o)
 	}
 	w.count(a)
-	w.classify(o)
 	w.countGoals(o)
+	w.classify(o)
 	if !a.Again {
 		w.reportMutants(o)
 		if a.Imported && !a.Costly && o.Ending == wire.OK && w.Config.Worker == 0 {

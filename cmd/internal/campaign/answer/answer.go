@@ -18,12 +18,12 @@ type Answer struct {
 	Answer    verdict.Answer
 	Asked     bool   // it is part of the verdict
 	Suspicion bool   `json:",omitempty"`
-	Never     bool   `json:",omitempty"` // a run fails if it passes the last stage
 	Runs      uint64 // that were counted
 	Ends      wire.Ends
 
 	Block *Block `json:",omitempty"`
 
+	Known    []string  `json:",omitempty"` // the keys of the known failures that need a suspicion
 	Failures []Failure `json:",omitempty"` // all of the search
 	Stages   []Stage   `json:",omitempty"` // of a suspicion
 	Missed   []Stage   `json:",omitempty"` // otherwise, the annotations that no run has reached
@@ -51,10 +51,10 @@ type Stage struct {
 type Failure struct {
 	Name, Key string
 	File      string // its scenario or input, relative to the campaign directory
-	Reached   bool   // one of those runs has passed all stages
-	Stages    int    // that the furthest has passed
+	Reached   bool   // it needs all stages, and so breaks the goal
+	Stages    int    // that the furthest has passed; if it is Needless, those that the input in File passes
 	Unknown   bool   `json:",omitempty"` // its run could not say how far it has got
-	Needless  bool   `json:",omitempty"` // the input in File fails although it does not pass all stages
+	Needless  bool   `json:",omitempty"` // a run with all stages has had it, but the input in File fails without them
 }
 
 // A Run is an example that the campaign directory has.
@@ -70,6 +70,7 @@ type Search struct {
 	Questions   []funnel.Question
 	Counts      wire.Funnels
 	Found       []Found
+	Known       []string // the keys of the failures that the user has accepted, and that runs have had
 
 	// Item returns the item at an index, with the hits of this search.
 	Item func(index int) *cover.Item
@@ -107,17 +108,21 @@ func (s *Search) answer(q *funnel.Question) Answer {
 	}
 	for _, found := range s.Found {
 		f := s.failure(q, counts, found)
-		f.Reached = f.Reached && !(q.IsBlock() && f.Needless) // most runs pass some blocks, whatever they fail by
 		a.Failures, a.Broken = append(a.Failures, f), a.Broken || f.Reached
 	}
 	if len(s.Found) == 0 { // the campaign has set those runs aside
 		a.Ends.Known, a.Ends.Failed = a.Ends.Known+a.Ends.Failed, 0
 	}
+	if !q.IsBlock() { // most runs pass some blocks, whatever they fail by
+		a.Ways, a.Bounds, a.HasFailure = uint64(len(counts.Ways)), sortBounds(counts.Bounds), len(s.Found) > 0
+	}
 	switch {
 	case q.IsBlock():
 		s.addBlock(&a, q, counts)
 	case a.Suspicion:
-		a.AtLeast, a.Stages = uint64(q.Suspicion.AtLeast), s.stages(q, counts)
+		a.AtLeast, a.Stages, a.Known = uint64(q.Suspicion.AtLeast), s.stages(q, counts), s.knownOf(q, counts)
+		hasFailedAsCheck := a.Never && a.Passed > 0 && runsFrom(counts, q.Last) > 0
+		a.BrokenAsKnown = !a.Broken && (len(a.Known) > 0 || hasFailedAsCheck)
 	default:
 		a.Missed = s.missed(q, a.Reached > 0)
 	}
@@ -128,9 +133,6 @@ func (s *Search) answer(q *funnel.Question) Answer {
 		}
 	}
 	a.Answer = a.Goal.Answer()
-	if a.Never && a.Answer == verdict.Held && runsFrom(counts, q.Last) > 0 {
-		a.Answer = verdict.BreaksAsKnown
-	}
 	return a
 }
 
@@ -166,7 +168,9 @@ func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) F
 	// A process that dies leaves only bins behind, and that of a cluster gets them at the end of a run.
 	isLost := found.EndsWorker && (len(q.Visits) > 0 || engine.Of(s.Description).Servers)
 	f.Unknown = !f.Reached && (isLost || len(runs)+len(again) == 0)
-	f.Needless = f.Reached && !isLost && len(again) > 0 && again[0].Runs == 0
+	if f.Reached && !isLost && len(again) > 0 && again[0].Runs == 0 {
+		f.Needless, f.Reached, f.Stages = true, false, again[0].Stages
+	}
 	return f
 }
 
@@ -181,7 +185,7 @@ func Goals(all []Answer) (goals verdict.Goals) {
 }
 
 // IsOpen reports whether the answer keeps a search without a failure from passing.
-func (a *Answer) IsOpen() bool { return a.Asked && len(verdict.Goals{a.Goal}.Open()) > 0 }
+func (a *Answer) IsOpen() bool { return a.Asked && a.Goal.IsOpen() }
 
 // Blocked returns the first stage that no run has passed, or the first annotation that none has reached. It may be nil.
 func (a *Answer) Blocked() *Stage {

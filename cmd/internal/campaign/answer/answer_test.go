@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -43,7 +44,7 @@ func answerTo(isNever bool, found []Found, all ...runs) Answer {
 	d := &wire.Description{Items: []ijon.Item{item}, Places: map[string][]ijon.ID{"s": {ijon.PlaceCrash, ijon.PlaceStart}}}
 	d.OfNodes = true
 	s := Search{
-		Description: d, Questions: funnel.Questions("s", d.Items, nil, d.Places), Found: found, Code: new(Code),
+		Description: d, Questions: funnel.Questions("s", d.Items, nil, d.Places), Found: found, Known: []string{"old"}, Code: new(Code),
 		Item: func(int) *cover.Item { return (*cover.Item)(&item) },
 	}
 	for _, r := range all {
@@ -67,6 +68,7 @@ func TestHeadline(t *testing.T) {
 		begins, whole   = []uint32{began}, []uint32{began, complete}
 		passes          = funnel.Ending{Class: verdict.Pass}
 		known, excused  = funnel.Ending{Class: verdict.Known}, funnel.Ending{Class: verdict.Untold}
+		oldBug          = funnel.Ending{Class: verdict.Known, Known: []string{"old"}}
 		fails           = funnel.Ending{Class: verdict.Fail, Key: "lost"}
 		lost            = []Found{{Keys: []string{"lost"}}}
 		withoutTheGoal  = &wire.Funnels{Each: []wire.Funnel{{Name: "s", Failures: []wire.FailingRuns{{Key: "lost", Stages: 1}}}}}
@@ -82,14 +84,17 @@ func TestHeadline(t *testing.T) {
 		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 were excused or abandoned before their last checks"},
 		{answerTo(false, nil, runs{2, whole, fails}), "inconclusive: every run that reached it ended in a known failure, or went past one: 2 of 2 runs"},
 		{answerTo(false, lost, runs{2, whole, passes}, runs{1, whole, fails}), "breaks: a run that reached it fails with lost; 2 others passed"},
-		{answerTo(false, lostAfterShrink, runs{1, whole, fails}), "breaks: a run that reached it fails with lost (which fails without it too)"},
-		{answerTo(false, lost, runs{1, whole, passes}, runs{1, begins, fails}), "held: 1 of 2 runs reached it and passed; a run that had passed 1 of 2 stages fails with lost"},
-		{answerTo(false, lost, runs{1, whole, passes}), "held: 1 of 1 run reached it and passed; it is not known how far the run that fails with lost got"},
+		{answerTo(false, lostAfterShrink, runs{1, whole, fails}), "inconclusive: no run that reached it has passed: 1 failed; a run that had passed 1 of 2 stages fails with lost"},
+		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}, runs{5, begins, passes}), "breaks as known: a run that reached it fails with old; 2 others passed"},
+		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}, runs{5, begins, oldBug}), "held: 2 of 16 runs reached it and passed; 9 more met a known failure"},
+		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}), "held: 2 of 11 runs reached it and passed; 9 more met a known failure"},
+		{answerTo(false, lost, runs{1, whole, passes}, runs{1, begins, fails}), "inconclusive: 1 of 2 runs reached it and passed, but the search has a failure; a run that had passed 1 of 2 stages fails with lost"},
+		{answerTo(false, lost, runs{1, whole, passes}), "inconclusive: 1 of 1 run reached it and passed, but the search has a failure; it is not known how far the run that fails with lost got"},
 		{answerTo(false, nil, runs{1, []uint32{began, dropped, complete}, passes}), "held: 1 of 1 run reached it and passed"},
 		{answerTo(true, nil, runs{2, begins, passes}), "held: 2 of 2 runs put it to the test and passed; 2 passed stage 1 of 2"},
 		{answerTo(true, nil, runs{2, begins, passes}, runs{1, whole, known}), "breaks as known: 2 of 3 runs put it to the test and passed; 1 more met a known failure; 1 passed stage 2 of 2"},
 		{answerTo(true, nil, runs{2, []uint32{began, dropped}, passes}), "inconclusive: no run that put it to the test has passed: 2 had too many attempts to follow all; 2 passed stage 1 of 2"},
-		{answerTo(true, lost, runs{1, begins, passes}, runs{1, begins, fails}), "held: 1 of 2 runs put it to the test and passed; 1 more failed; 2 passed stage 1 of 2; a run that had passed 1 of 2 stages fails with lost"},
+		{answerTo(true, lost, runs{1, begins, passes}, runs{1, begins, fails}), "inconclusive: 1 of 2 runs put it to the test and passed, but the search has a failure; 2 passed stage 1 of 2; a run that had passed 1 of 2 stages fails with lost"},
 	} {
 		if got := strings.TrimPrefix(c.got.Headline(), "goal s: "); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
@@ -134,10 +139,26 @@ func TestSharedTraits(t *testing.T) {
 	}
 }
 
-// A report names the first of these failures as the one to replay.
-func TestFailureThatNeedsTheStagesComesFirst(t *testing.T) {
-	a := Answer{Failures: []Failure{{Name: "frequent", Reached: true, Needless: true}, {Name: "other"}, {Name: "sought", Reached: true}}}
-	if got := a.Breaking(); len(got) != 2 || got[0].Name != "sought" || got[1].Name != "frequent" {
-		t.Errorf("got %+v, want sought and then frequent", got)
+func TestBoundsInWords(t *testing.T) {
+	after := wire.Moment{Order: 1}
+	run := funnel.Ending{Class: verdict.Pass, Origin: 7, Chronicle: &wire.Chronicle{
+		Kinds:  []wire.FaultKind{{Name: "partition", Needed: true, Limit: time.Minute}, {Name: "lose", Needed: true}, {Name: "reset", Needed: true}},
+		Faults: []wire.PastFault{{Began: after, Until: 4 * time.Second}, {Kind: 1, Began: after, Idle: true}},
+		Checks: []wire.PastCheck{{Name: "equal", Made: 2}},
+	}}
+	a := answerTo(false, nil, runs{3, []uint32{began, complete}, run})
+	const want = `goal s: inconclusive: 3 of 3 runs reached it and passed, all on the same way, but none of them had partition for 1m0s, reset after the first stage
+faults after the first stage: partition up to 4s
+tried without an effect, or only in excused runs: lose
+checks after the last stage: "equal" in 3 runs`
+	if got := a.Headline() + "\n" + strings.Join(a.BoundLines(), "\n"); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestFailureNamesTheStageThatItLacks(t *testing.T) {
+	a := answerTo(false, []Found{{Keys: []string{"lost"}}}, runs{1, []uint32{began}, funnel.Ending{Class: verdict.Fail, Key: "lost"}})
+	if got, want := a.Lacked(a.Failures[0]), "without stage 2 of 2 of goal s (start)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -4,6 +4,10 @@
 // those counts with the failures and the coverage of the same search. Earlier searches in the directory never count,
 // since their code may have been different. Package verdict has the rule that names an answer.
 //
+// An answer states its bounds (bounds.go): the faults that its passing runs have had after the first stage, and the
+// checks after the last. A failure breaks a goal only if its stored input, which is shrunk, still passes all stages. For
+// a known failure the counts have to show that (known.go).
+//
 // For a stage that no run has passed, the bins say which condition was never true. If its line never ran, the edges and
 // the source say which branch has kept the runs from it.
 //

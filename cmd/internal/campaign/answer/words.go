@@ -37,8 +37,10 @@ func (a *Answer) Reason() string {
 	switch a.Answer {
 	case verdict.Breaks:
 		parts = []string{a.breaks()}
-	case verdict.Held, verdict.BreaksAsKnown:
-		parts = append([]string{fmt.Sprintf("%d of %s %s and passed", a.Passed, plural.Of(a.Runs, "run"), a.reachedIt())}, a.otherEnds("more ")...)
+	case verdict.BreaksAsKnown:
+		parts = a.breaksAsKnown()
+	case verdict.Held:
+		parts = append([]string{a.passed()}, a.otherEnds("more ")...)
 	case verdict.Undecided:
 		parts = []string{a.undecided()}
 	default:
@@ -67,33 +69,57 @@ func (a *Answer) reachedIt() string {
 	return "reached it"
 }
 
-// Breaking returns the failures of the runs that have passed all stages. Those whose stored input needs the stages
-// come first, because the others may be unrelated bugs that such a run has also met.
+func (a *Answer) passed() string {
+	return fmt.Sprintf("%d of %s %s and passed%s", a.Passed, plural.Of(a.Runs, "run"), a.reachedIt(), WaysOf(a.Goal))
+}
+
+// Breaking returns the failures that need all stages.
 func (a *Answer) Breaking() []Failure {
-	needing := ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached && !f.Needless })
-	return append(needing, ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached && f.Needless })...)
+	return ordered.Filter(a.Failures, func(f Failure) bool { return f.Reached })
 }
 
 func (a *Answer) breaks() string {
-	var keys []string
-	for _, f := range a.Breaking() {
-		key := f.Key
-		if f.Needless {
-			key += " (which fails without it too)"
-		}
-		keys = append(keys, key)
+	keys := ordered.Distinct(ordered.Map(a.Breaking(), func(f Failure) string { return f.Key }))
+	return a.failsWith(keys)
+}
+
+func (a *Answer) breaksAsKnown() []string {
+	if a.Never {
+		return append([]string{a.passed()}, a.otherEnds("more ")...)
 	}
-	text := "a run that reached it fails with " + strings.Join(plural.Some(slices.Compact(slices.Sorted(slices.Values(keys))), mostNames), ", ")
+	return []string{a.failsWith(a.Known)}
+}
+
+func (a *Answer) failsWith(keys []string) string {
+	text := "a run that reached it fails with " + strings.Join(plural.Some(keys, mostNames), ", ")
 	if a.Passed > 0 && !a.Never {
 		text += fmt.Sprintf("; %s passed", plural.Of(a.Passed, "other"))
 	}
 	return text
 }
 
-func (a *Answer) undecided() string {
+// Lacked says what a failure of the search has lacked of the goal, as in "it fails X". It is "" if the failure breaks
+// the goal.
+func (a *Answer) Lacked(f Failure) string {
 	switch {
+	case f.Reached:
+		return ""
+	case f.Unknown:
+		return "at an unknown stage of " + a.Title()
+	case f.Stages < len(a.Stages):
+		return fmt.Sprintf("without stage %d of %d of %s (%s)", f.Stages+1, len(a.Stages), a.Title(), a.Stages[f.Stages].Text)
+	}
+	return "without reaching " + a.Title()
+}
+
+func (a *Answer) undecided() string {
+	switch lacks := Lacks(a.Goal); {
+	case a.Passed > 0 && a.HasFailure:
+		return a.passed() + ", but the search has a failure"
+	case a.Passed > 0 && a.HasTooFewWays():
+		return fmt.Sprintf("only %s %s and passed%s, and it asks for at least %d", plural.Of(a.Passed, "run"), a.reachedIt(), WaysOf(a.Goal), a.AtLeast)
 	case a.Passed > 0:
-		return fmt.Sprintf("only %s %s and passed, and it asks for at least %d", plural.Of(a.Passed, "run"), a.reachedIt(), a.AtLeast)
+		return a.passed() + ", but none of them had " + lacks
 	case a.Ends.Known == a.Reached:
 		return fmt.Sprintf("every run that %s ended in a known failure, or went past one: %d of %s", a.reachedIt(), a.Reached, plural.Of(a.Runs, "run"))
 	}
@@ -110,7 +136,7 @@ func (a *Answer) otherEnds(word string) (parts []string) {
 	add(a.Ends.Known, "met a known failure")
 	add(a.Ends.Excused, "were excused or abandoned before their last checks")
 	add(a.Ends.Dropped, "had too many attempts to follow all")
-	add(a.Ends.Late, "reached it only after a final check had passed")
+	add(a.Ends.Late, "reached it only after a final check had read its data")
 	add(a.Ends.Failed, "failed")
 	return parts
 }
@@ -132,6 +158,8 @@ func (a *Answer) otherFailure() string {
 	switch f := a.Failures[0]; {
 	case f.Unknown:
 		return fmt.Sprintf("it is not known how far the run that fails with %s got", f.Key)
+	case f.Needless && !a.Suspicion:
+		return fmt.Sprintf("a run that reached it fails with %s, which fails without it too", f.Key)
 	case a.Suspicion:
 		return fmt.Sprintf("a run that had passed %d of %s fails with %s", f.Stages, plural.Of(len(a.Stages), "stage"), f.Key)
 	default:
@@ -160,7 +188,7 @@ func (a *Answer) SharedText() string {
 func (a *Answer) Advice() (remedy, reason string) {
 	blocked := a.Blocked()
 	switch {
-	case a.Answer == verdict.Breaks:
+	case a.Answer == verdict.Breaks, a.Answer == verdict.BreaksAsKnown:
 		return "", ""
 	case a.Block != nil && a.Answer == verdict.NotReached:
 		return reachBlock, a.Block.Why
@@ -188,6 +216,15 @@ func (a *Answer) Advice() (remedy, reason string) {
 
 // decide returns the remedy for the commonest reason why the runs that reach a goal do not count.
 func (a *Answer) decide() string {
+	switch missing := a.Bounds.Missing(); {
+	case a.HasFailure:
+		return "fix the failure, or accept it with -known"
+	case a.Passed == 0 || a.HasTooFewWays():
+	case len(missing.Faults) > 0:
+		return "search longer with the default engine; if the system need not survive those faults, remove or shorten them in the harness"
+	default:
+		return "let the runs that reach it give that check something to judge"
+	}
 	switch e := a.Ends; max(e.Known, e.Excused, e.Dropped, e.Late, e.Passed) {
 	case e.Passed:
 		return "search longer"
@@ -196,7 +233,7 @@ func (a *Answer) decide() string {
 	case e.Excused:
 		return "search longer with -goal, and see what the account lists as excused, tolerated or not decided"
 	case e.Late:
-		return "let a client or an operation cause its last stage, or let the first c.Finally wait for that"
+		return "let a client or an operation cause its last stage, so that the final checks come after it"
 	}
 	return "let its stages keep fewer values, or forbid a place that ends old attempts"
 }

@@ -123,14 +123,13 @@ func doubtUnevaluated(all []*Tally) {
 
 // doubtOpenGoals is like doubtUnevaluated for the goals that have held in none of the functions.
 func doubtOpenGoals(all []*Tally) {
-	var ofAll verdict.Goals
+	isAnswered := map[string]bool{} // the faults of one harness earn nothing for another, so their counts do not add up
 	for _, t := range all {
-		ofAll = ofAll.Plus(t.goals)
+		for _, g := range t.goals {
+			isAnswered[g.Name] = isAnswered[g.Name] || !g.IsOpen()
+		}
 	}
-	open := ofAll.Open()
-	isOpen := func(a answer.Answer) bool {
-		return slices.ContainsFunc(open, func(g verdict.Goal) bool { return g.Name == a.Name })
-	}
+	isOpen := func(a answer.Answer) bool { return !isAnswered[a.Name] }
 	for _, t := range all {
 		if doubt := answer.Doubt(ordered.Filter(t.answers, isOpen)); doubt != "" && !t.Failed() {
 			t.Verdict = t.Verdict.And(verdict.Inconclusive)

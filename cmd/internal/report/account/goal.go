@@ -2,9 +2,11 @@ package account
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // This file has the rules of advice that are about goals.
@@ -40,5 +42,8 @@ func (s *search) fillHoles() string {
 }
 
 func (s *search) sharpenGoal() string {
+	if slices.ContainsFunc(s.Answers, func(a answer.Answer) bool { return a.Answer == verdict.BreaksAsKnown }) {
+		return fmt.Sprintf("fix the known failure that breaks the goal %s, and search again", s.Goal)
+	}
 	return fmt.Sprintf("the goal %s has held; if you still suspect it, give it a further stage or condition, or add a check of what you fear", s.Goal)
 }

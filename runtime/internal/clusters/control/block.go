@@ -80,7 +80,9 @@ type status struct {
 
 	Readings Readings
 	Misses   Misses
-	Late     Suspicions // that were first complete after a final check had passed
+
+	// When the recovery has made the checks of Always, and has ended its views; or 0.
+	AlwaysAt, ViewedAt time.Duration
 
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time

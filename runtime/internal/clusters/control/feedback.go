@@ -46,8 +46,9 @@ func (d Dir) WriteFeedback(touched []byte) error {
 }
 
 // CollectFeedback makes what all processes have touched the feedback of this one. Event says
-// which event was the current one at a time. It returns the first annotation that was violated, or "".
-func (d Dir) CollectFeedback(event func(at time.Duration) int) (violated string, err error) {
+// which event was the current one at the time of a touch, and is called in the order of those times for each map.
+// CollectFeedback returns the first annotation that was violated, or "".
+func (d Dir) CollectFeedback(event func(m ijon.Map, t ijon.Touch, at time.Duration) int) (violated string, err error) {
 	file, err := os.Open(d.touched())
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil // none has lived long enough
@@ -71,7 +72,7 @@ func (d Dir) CollectFeedback(event func(at time.Duration) int) (violated string,
 	for m, touches := range all {
 		slices.SortStableFunc(touches, func(a, b ijon.Touch) int { return cmp.Compare(a.Event, b.Event) })
 		for _, t := range touches {
-			t.Event = uint32(event(time.Duration(t.Event) * time.Microsecond))
+			t.Event = uint32(event(ijon.Map(m), t, time.Duration(t.Event)*time.Microsecond))
 			ijon.Run{}.Add(ijon.Map(m), t)
 		}
 	}

@@ -40,7 +40,7 @@ func TestCollect(t *testing.T) {
 	process(t, dir, 5*time.Second, 2)
 
 	ijon.Begin(0)
-	violated, err := dir.CollectFeedback(func(at time.Duration) int { return int(at / time.Second) })
+	violated, err := dir.CollectFeedback(func(_ ijon.Map, _ ijon.Touch, at time.Duration) int { return int(at / time.Second) })
 	if violated != "at 7s" || err != nil {
 		t.Fatalf("violated %q, error %v", violated, err)
 	}

@@ -3,6 +3,8 @@
 package control
 
 import (
+	"time"
+
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
@@ -19,13 +21,25 @@ type Readings struct {
 type reading struct {
 	check    uint64 // the monitor.Key of its name
 	answered spec.Set
+	began    time.Duration // its latest attempt
 }
 
 // Begin is called before an attempt of a check. The check counts as made from here on, because a
 // violation may end the run before the attempt returns.
-func (r *Readings) Begin(check string, c *abi.Credit) {
+func (r *Readings) Begin(check string, c *abi.Credit, now time.Duration) {
 	r.before = c.Answers
 	r.End(check, c)
+	if own := r.find(check); own != nil {
+		own.began = now
+	}
+}
+
+// Began returns when the latest attempt of a check has begun, or 0.
+func (r *Readings) Began(check string) time.Duration {
+	if own := r.find(check); own != nil {
+		return own.began
+	}
+	return 0
 }
 
 // End is called after it.

@@ -62,6 +62,7 @@ type Executor struct {
 
 	// For its account:
 	meter    meter           // of the request in progress
+	firsts   firsts          // of the run that was taken over last
 	listed   map[string]bool // the methods that it has
 	timers   uint64          // the classes of the timers that it has
 	observed bool            // the cluster has operations or workloads, so a success can be seen
@@ -240,7 +241,7 @@ func (e *Executor) serve(request *run.Request, withheld *suspectCrash) (o run.Ou
 	if o.Account != nil {
 		o.Mutants = append(o.Mutants, e.sharedBlock().Mutants.Uses()...)
 		o.Traits, o.Faults = e.traits(), new(e.sharedBlock().Faults)
-		o.Late = e.sharedBlock().Status.Late.Keys()
+		o.Chronicle = e.chronicle()
 	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	if err == nil && o.Unsimulated == "" {
@@ -382,7 +383,11 @@ func (e *Executor) foreign(j *compiled.Job) (why string, err error) {
 
 // takeOver makes the feedback of the run that has just ended that of this process.
 func (e *Executor) takeOver(j *compiled.Job) error {
-	violated, err := e.dir.CollectFeedback(j.Event)
+	e.firsts = firsts{}
+	violated, err := e.dir.CollectFeedback(func(m ijon.Map, t ijon.Touch, at time.Duration) int {
+		e.firsts.add(m, t, at)
+		return j.Event(at)
+	})
 	if err != nil {
 		return err
 	}

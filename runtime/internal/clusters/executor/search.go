@@ -170,7 +170,7 @@ func topics(goal string) (all []feature.Topic) {
 // play makes the run of a request. If the engine has read its input, the search may vary that from then on.
 func (s *searcher) play() (o run.Outcome, err error) {
 	c := s.cluster
-	s.inSequel = c.request.Drawn && s.sequel != nil
+	s.inSequel = c.request.Drawn && s.sequel != nil && !s.HasTrial()
 	if s.inSequel {
 		return s.playSequel()
 	}
@@ -203,7 +203,7 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 		return s.editor.outcome, nil
 	}
 	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Mutator
-	o.Origin = r.Scenario.Seed
+	o.Origin, o.KeepAsBase = r.Scenario.Seed, r.KeepAsBase
 	for _, f := range r.Finds {
 		o.Finds = append(o.Finds, run.Find{For: f.For, Input: f.Scenario.Format()})
 	}

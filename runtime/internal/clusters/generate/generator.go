@@ -177,7 +177,7 @@ func (g *Generator) sizeOf(p *Plan) size {
 	if !g.uses(leanRule) {
 		return heavyRun
 	}
-	if p.Suspicion != "" {
+	if p.Suspicion != "" || p.IsTrial {
 		return leanRun
 	}
 	learnsMasks, playsEpisodes := p.Views != SomeViews, g.Goal && !g.Table.HasSuspicions()

@@ -41,6 +41,7 @@ type Profile struct {
 
 	Long      bool // it has one long scene, and a cluster that is set up for that scene
 	Faultless bool // no machine joins late
+	IsTrial   bool // its scene makes the faults of a trial; see trial.go
 	Views     Viewing
 }
 

@@ -3,7 +3,6 @@
 package player
 
 import (
-	"cmp"
 	"math/rand"
 	"os"
 	"strings"
@@ -37,10 +36,9 @@ type Harness struct {
 	reporter *reporter
 	auditor  *auditor // nil until an obligation is reported
 
-	checkedAt time.Duration // when the first final check has passed, or 0; it cannot have seen the harm of a later stage
-	lives     [1 + spec.MaxMachines]life
-	changed   chan struct{} // closed when what a goroutine may wait for has changed
-	end       time.Duration // of the faults
+	lives   [1 + spec.MaxMachines]life
+	changed chan struct{} // closed when what a goroutine may wait for has changed
+	end     time.Duration // of the faults
 
 	overslept time.Duration // what the back-off of attempts has added to the time to recover
 	watchdog  *time.Timer   // calls stuck; set when the last step has acted
@@ -156,19 +154,16 @@ func (h *Harness) recover() {
 	h.compareWithStep()
 	for _, check := range h.Finally {
 		h.await(check)
-		h.checkedAt = cmp.Or(h.checkedAt, Now())
 	}
 	h.awaitRewrites()
 	h.check(h.Always)
-	if len(h.Views) == 0 {
-		h.checkedAt = cmp.Or(h.checkedAt, Now())
-	}
+	h.block.Status.AlwaysAt = Now()
 	if h.withholds() {
 		h.endWithheld()
 	}
 	h.checkHangs()
 	h.compareViews()
-	h.checkedAt = cmp.Or(h.checkedAt, Now())
+	h.block.Status.ViewedAt = Now()
 }
 
 // bringBack starts the machines that were down for ever, and begins the recovery again.
@@ -202,12 +197,13 @@ func (h *Harness) Deadline() time.Duration {
 // await makes a check until it holds, or until the cluster had all the time that it has
 // to recover.
 func (h *Harness) await(c spec.Check) {
-	defer h.refundIfKnown(h.block.Status.Passed.Checks, h.Deadline()-Now())
+	began := Now() // of the attempt
+	defer h.refundIfKnown(h.block.Status.Passed.Checks, h.Deadline()-began)
 	var b backoff
 	for {
 		h.doing = c.Name
 		h.countCheck(control.RecordChecking, c.Name)
-		h.block.Status.Readings.Begin(c.Name, &h.block.Credit)
+		h.block.Status.Readings.Begin(c.Name, &h.block.Credit, began)
 		err := c.Holds()
 		h.block.Status.Readings.End(c.Name, &h.block.Credit)
 		h.countCheck(control.RecordChecked, c.Name)
@@ -216,7 +212,8 @@ func (h *Harness) await(c spec.Check) {
 			h.makeUp(&b)
 			return
 		}
-		if Now() >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
+		failed := Now()
+		if failed >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
 			b.explain(c.Name)
 			if !h.withholds() { // the check may rely on the crash
 				Fail(h.Spec, c.Name, "", err.Error(), err)
@@ -225,7 +222,7 @@ func (h *Harness) await(c spec.Check) {
 		}
 		h.checkCost(c.Name)
 		h.measure()
-		h.pauseAfter(&b, h.retryAfter())
+		began = failed + h.pauseAfter(&b, h.retryAfter())
 	}
 }
 

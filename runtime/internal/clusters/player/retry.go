@@ -44,14 +44,15 @@ func (b *backoff) next(usual, left time.Duration) time.Duration {
 // owesLastTry reports whether a check that has backed off has made no attempt from its deadline on.
 func (b *backoff) owesLastTry(deadline time.Duration) bool { return b.began != 0 && b.began < deadline }
 
-// pauseAfter waits after an attempt that has failed.
-func (h *Harness) pauseAfter(b *backoff, usual time.Duration) {
+// pauseAfter waits after an attempt that has failed, and returns for how long.
+func (h *Harness) pauseAfter(b *backoff, usual time.Duration) time.Duration {
 	if h.block.Status.Healed && b.fail() {
 		now := Now()
 		usual = b.next(usual, h.Deadline()-now)
 		b.began = now + usual
 	}
 	time.Sleep(usual)
+	return usual
 }
 
 // explain tells the timeline how often a check that has backed off was called. A check that needs

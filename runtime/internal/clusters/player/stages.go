@@ -129,10 +129,6 @@ func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Adva
 	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
 	j.stages = append(j.stages, name)
 	*passes++
-	completesFirst := *passes == 1 && a.Stage == len(s.Stages)-1
-	if completesFirst && !s.Never && h.checkedAt != 0 && at > h.checkedAt {
-		h.block.Status.Late.Add(a.Suspicion)
-	}
 	j.metRelease = j.metRelease || h.runsRelease()
 	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end ijon.Stage) bool { return end.Place >= 0 }) {
 		cannotDecide("seq " + s.Name + ": a machine has run a release, which does not report the annotation after ! (leave out the versions with @)")

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -54,6 +55,7 @@ type Search struct {
 	cluster   Cluster
 	generator *generate.Generator
 	mutators  []*mutator
+	trial     *dueTrial // the next run, or nil
 
 	usual float64 // the mean cost of a run of a new cluster, or 0 before the first
 	fresh int     // such runs
@@ -85,6 +87,8 @@ type Result struct {
 	Scenario *scenario.Scenario // makes the same run, as far as that went; nil for a run of the Editor
 	Mutator  string
 	Finds    []Find
+
+	KeepAsBase func() trial.Base // nil if no trial can repeat the run
 }
 
 // A Find is a scenario that belongs in the corpus on disk.
@@ -95,14 +99,22 @@ type Find struct {
 
 // Run makes the next run.
 func (s *Search) Run() (Result, error) {
+	if s.HasTrial() {
+		return s.runTrial()
+	}
 	m, req := s.next()
 	s.runs++
-	plan := req.plan
-	if plan == nil {
+	if req.plan == nil {
 		cost, err := s.Editor.Edit()
 		s.charge(m, cost, false)
 		return Result{Mutator: m.name}, err
 	}
+	return s.play(m.name, req, func(cost float64, found bool) { s.charge(m, cost, found) })
+}
+
+// play makes the run of a request that has a plan, and calls charge with its cost.
+func (s *Search) play(mutator string, req *request, charge func(cost float64, found bool)) (Result, error) {
+	plan := req.plan
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
 	}
@@ -122,16 +134,19 @@ func (s *Search) Run() (Result, error) {
 		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / cmp.Or(s.usual, o.Cost), Missed: o.Missed, Failed: o.Failed})
 	}
 	store, found := s.table.End(o.Ending)
-	s.charge(m, o.Cost, found)
+	charge(o.Cost, found)
 	if req.done != nil {
 		req.done()
 	}
 	for list := range generate.NumLists {
 		s.cases[list], s.open[list] = s.generator.Review(list)
 	}
-	r := Result{Scenario: o.Scenario, Mutator: m.name}
+	r := Result{Scenario: o.Scenario, Mutator: mutator}
+	if base, ok := o.Base(); ok {
+		r.KeepAsBase = func() trial.Base { return s.starter(base) }
+	}
 	for _, f := range store {
-		find := Find{For: m.name, Scenario: f.Prefix()}
+		find := Find{For: mutator, Scenario: f.Prefix()}
 		if f.Topic != nil && f.Trigger != nil {
 			find.For = f.Trigger.String()
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -90,8 +91,11 @@ type Outcome struct {
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
 	Traits  []wire.Trait  // each once; the next run may reuse the list
 	Faults  *ijon.Faults  // likewise; nil for bytes
-	Late    []string      // the keys of the suspicions that it has completed only after a final check had passed
 	Origin  uint64        // the seed of its scenario, which it shares with the runs that it varies
+
+	// In a program with goals:
+	Chronicle  *wire.Chronicle   // the next run may reuse it
+	KeepAsBase func() trial.Base // valid until the next run; nil if no trial can repeat this one
 
 	Mutants []ijon.MutantUse // by number
 

@@ -1,0 +1,237 @@
+//go:build go1.27
+
+package trial
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// An Order says how a trial differs from its base. The trial repeats the base up to a moment, has the long fault and
+// then the brief ones, and goes on with the remaining steps of the base.
+type Order struct {
+	At wire.Moment // only its Time and Step count; it may lie beyond the steps
+
+	// The long fault is a new one of the kind Long, or else the fault Prolonged of the base, which is about to end.
+	Long      string
+	Prolonged *wire.PastFault
+	Lasts     time.Duration // in all; 0 if there is no long fault
+
+	Brief []string // kinds of fault
+
+	IsAfterStages bool // so the trial may let the system calm down first, and needs no further steps of the base
+}
+
+// A Base is a run that an engine has kept. Calling it makes the engine's next drawn run a trial.
+type Base func(Order)
+
+const (
+	share = 0.1 // of the cost of a search, for the trials that are not free
+
+	// A question gets so many trials whatever they cost: while faults are missing, and to prolong a fault.
+	freeTrials, freeProlongations = 12, 3
+
+	trialsOfBase = 8 // bounds those of one base, which may be unfit for some fault
+)
+
+// A Planner plans the trials of one worker.
+type Planner struct {
+	rng     *mutate.RNG
+	efforts map[*funnel.Question]*effort
+	base    *base // or nil
+
+	isTrial             bool    // the run in hand
+	trialCost, restCost float64 // of all runs
+}
+
+// An effort counts the trials of a question.
+type effort struct {
+	trials, prolongations int
+	wasBetween            map[string]bool // the kinds of long fault that have come between the stages
+}
+
+// A base is what the planner knows of one.
+type base struct {
+	funnel.Passage
+	*effort
+	start Base
+
+	long     []wire.FaultKind // the kinds that have a limit
+	lasting  *wire.PastFault  // the fault to prolong, or nil
+	made     int              // trials
+	isSample bool             // it gets one trial, although nothing is missing
+}
+
+// NewPlanner returns a planner that draws from rng.
+func NewPlanner(rng *mutate.RNG) *Planner {
+	return &Planner{rng: rng, efforts: map[*funnel.Question]*effort{}}
+}
+
+// Ran takes a run that has ended. Keep makes a base of it, and is nil if the engine cannot.
+func (p *Planner) Ran(c *wire.Chronicle, passages []funnel.Passage, keep func() Base) {
+	wasTrial := p.isTrial
+	p.isTrial = false
+	switch {
+	case c == nil:
+		return
+	case wasTrial:
+		p.trialCost += float64(c.Cost)
+		return
+	}
+	p.restCost += float64(c.Cost)
+	if keep == nil || p.base != nil || len(passages) == 0 {
+		return
+	}
+	for i, first := 0, p.rng.Intn(len(passages)); i < len(passages) && p.base == nil; i++ {
+		if passage := passages[(first+i)%len(passages)]; passage.Asked && passage.Passes {
+			p.base = p.consider(c, passage)
+		}
+	}
+	if p.base != nil {
+		p.base.start, p.base.Stages = keep(), slices.Clone(p.base.Stages)
+	}
+}
+
+// consider returns a base for a passage, or nil if its question gets no trial now.
+func (p *Planner) consider(c *wire.Chronicle, passage funnel.Passage) *base {
+	e := p.efforts[passage.Question]
+	if e == nil {
+		e = &effort{wasBetween: map[string]bool{}}
+		p.efforts[passage.Question] = e
+	}
+	isAffordable := p.trialCost <= share*p.restCost
+	if !isAffordable && e.trials >= freeTrials {
+		return nil
+	}
+	b := &base{Passage: passage, effort: e, long: ordered.Filter(c.Kinds, func(k wire.FaultKind) bool { return k.Limit > 0 })}
+	if len(b.long) > 0 && (isAffordable || e.prolongations < freeProlongations) {
+		b.lasting = p.faultAtStages(c, passage)
+	}
+	switch {
+	case len(b.missing()) > 0, b.lasting != nil && e.prolongations < freeProlongations:
+		return b
+	case isAffordable && len(b.long) > 0:
+		b.isSample = true
+		return b
+	}
+	return nil
+}
+
+// missing returns the faults that a trial can supply. Only the search itself knows which lies suit the messages.
+func (b *base) missing() []verdict.FaultBound {
+	return slices.DeleteFunc(b.Missing(), func(f verdict.FaultBound) bool { return f.Kind == wire.Lie })
+}
+
+// faultAtStages returns a copy of the fault that has been in force at most stages, or nil if none has at any. A fault
+// that is a stage itself begins or ends there.
+func (p *Planner) faultAtStages(c *wire.Chronicle, passage funnel.Passage) (chosen *wire.PastFault) {
+	const slack = time.Millisecond // a cluster reports the stage a little later
+	best := 0.0
+	for _, f := range c.Faults {
+		if f.Idle || !c.Kinds[f.Kind].IsAbsence {
+			continue
+		}
+		score := p.rng.Float64() / 2
+		for _, stage := range passage.Stages {
+			switch {
+			case (stage.Time - f.Began.Time).Abs() <= slack, (stage.Time - f.Until).Abs() <= slack:
+				score += 2
+			case f.Began.Time < stage.Time && stage.Time < f.Until:
+				score++
+			}
+		}
+		if score >= 1 && score > best && f.Until > f.Began.Time {
+			best, chosen = score, &f
+		}
+	}
+	return chosen
+}
+
+// HasWork reports whether the next drawn run may be a trial.
+func (p *Planner) HasWork() bool { return p.base != nil }
+
+// Prepare is called before each drawn run, and makes that a trial if one is due.
+func (p *Planner) Prepare() {
+	b := p.base
+	if b == nil {
+		return
+	}
+	order, ok := p.order(b)
+	if !ok {
+		p.base = nil
+		return
+	}
+	b.made++
+	b.trials++
+	p.isTrial = true
+	b.start(order)
+}
+
+// order returns the next trial of a base, and reports whether there is one.
+func (p *Planner) order(b *base) (Order, bool) {
+	switch {
+	case b.isSample && b.made == 0:
+		return p.sample(b), true
+	case b.isSample:
+		return Order{}, false
+	case b.lasting != nil && b.made == 0:
+		b.prolongations++
+		return b.prolong(b.long[0].Limit), true
+	}
+	missing := b.missing()
+	isSpent := b.made >= trialsOfBase || b.made > 0 && b.trials >= freeTrials && p.trialCost > share*p.restCost
+	if len(missing) == 0 || isSpent {
+		return Order{}, false
+	}
+	o := Order{At: b.Reached, IsAfterStages: true}
+	if short := ordered.Filter(missing, verdict.FaultBound.IsTooShort); len(short) > 0 {
+		kind := short[p.rng.Intn(len(short))].Kind
+		// The limit is that of the base, whose settings may not allow the kind at all.
+		o.Long, o.Lasts = kind, ordered.Find(b.long, func(k wire.FaultKind) bool { return k.Name == kind }).Limit
+		if !b.wasBetween[kind] {
+			b.wasBetween[kind] = true
+			o.At, o.IsAfterStages = p.betweenStages(b), false
+		}
+	}
+	for _, f := range missing {
+		// One kind may always lead to a known failure, and must not spoil the runs of all others.
+		if isLeftOut := b.trials >= freeTrials/2 && p.rng.Intn(2) == 0; f.Tried == 0 && f.Kind != o.Long && !isLeftOut {
+			o.Brief = append(o.Brief, f.Kind)
+		}
+	}
+	return o, true
+}
+
+func (b *base) prolong(lasts time.Duration) Order {
+	return Order{At: wire.Moment{Time: b.lasting.Until, Step: b.lasting.LastStep}, Prolonged: b.lasting, Lasts: lasts}
+}
+
+// sample returns a trial with any long fault. Half of them are shorter than the limit, because a longer fault may also
+// repair the damage, as when a node is forgotten altogether.
+func (p *Planner) sample(b *base) Order {
+	const shortest = 1.0 / 16 // of the limit
+	kind := b.long[p.rng.Intn(len(b.long))]
+	lasts := kind.Limit
+	if p.rng.Intn(2) == 0 {
+		lasts = time.Duration(float64(lasts) * math.Pow(shortest, p.rng.Float64())).Truncate(time.Millisecond)
+	}
+	if b.lasting != nil && p.rng.Intn(3) > 0 {
+		return b.prolong(lasts)
+	}
+	return Order{At: p.betweenStages(b), Long: kind.Name, Lasts: lasts}
+}
+
+// betweenStages returns the moment of a stage other than the last, unless there is only one.
+func (p *Planner) betweenStages(b *base) wire.Moment {
+	if len(b.Stages) < 2 {
+		return b.Began
+	}
+	return b.Stages[p.rng.Intn(len(b.Stages)-1)]
+}
