@@ -100,10 +100,12 @@ func (t *tally) isCheckedDespiteExcuse(c *wire.Chronicle) bool {
 	return final > 0 && followed == final
 }
 
-// A Passage is a run that has reached a question, and has passed or was excused.
+// A Passage is a run that has reached a question, and has passed or was excused. While no run has reached a suspicion,
+// it is one that has passed as many stages as any, and has not failed.
 type Passage struct {
 	*Question
 	Passes         bool
+	IsPartial      bool          // it has not reached the question
 	Began, Reached wire.Moment   // the first stage, and the last one that it needs
 	Stages         []wire.Moment // valid until the next run
 
@@ -111,7 +113,13 @@ type Passage struct {
 }
 
 // Missing returns the faults that the runs of this process have yet to try for the question. It includes later runs.
-func (p *Passage) Missing() []verdict.FaultBound { return p.bounds.all.Missing().Faults }
+// A partial passage can supply none.
+func (p *Passage) Missing() []verdict.FaultBound {
+	if p.IsPartial {
+		return nil
+	}
+	return p.bounds.all.Missing().Faults
+}
 
 // Passages returns those of the run that has ended last. They are valid until the next run.
 func (c *Counter) Passages() []Passage { return c.passed }
@@ -119,14 +127,21 @@ func (c *Counter) Passages() []Passage { return c.passed }
 // notePassage adds the run to the bounds of a question, if it is a passage.
 func (c *Counter) notePassage(t *tally, e *Ending, passes bool) {
 	chronicle := e.Chronicle
-	if chronicle == nil || t.depth < t.Reach {
+	if chronicle == nil {
+		return
+	}
+	if t.depth < t.Reach {
+		isFurthest := len(t.stages) > 0 && t.depth.Stages() >= t.deepest.Stages()
+		if isFurthest && (e.Class == verdict.Pass || e.Class == verdict.Untold) {
+			c.passed = append(c.passed, Passage{Question: t.Question, IsPartial: true, Began: t.stages[0], Stages: t.stages})
+		}
 		return
 	}
 	isExcused := e.Class == verdict.Untold && chronicle.Waived
 	if !passes && !isExcused {
 		return
 	}
-	c.passed = append(c.passed, Passage{t.Question, passes, t.began(), t.reachedAt, t.stages, &t.bounds})
+	c.passed = append(c.passed, Passage{Question: t.Question, Passes: passes, Began: t.began(), Reached: t.reachedAt, Stages: t.stages, bounds: &t.bounds})
 	t.bounds.addFaults(chronicle, t.began(), passes)
 	if !passes {
 		return

@@ -85,7 +85,7 @@ func (w *Worker) HasTrial() bool { return w.trials.HasWork() }
 // isExcusedAtGoal reports whether the harness has excused the run in hand, which has reached a goal that was asked for.
 // The search has chosen to go there, so that is no reason to doubt the other runs.
 func (w *Worker) isExcusedAtGoal() bool {
-	isAsked := func(p funnel.Passage) bool { return p.Asked }
+	isAsked := func(p funnel.Passage) bool { return p.Asked && !p.IsPartial }
 	return w.goals != nil && w.run.outcome.Waived && slices.ContainsFunc(w.goals.Passages(), isAsked)
 }
 

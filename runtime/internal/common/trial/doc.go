@@ -16,4 +16,7 @@
 //
 // Those of the second and third sort also get all brief faults that are missing. So about five trials earn an answer.
 // Further trials get a tenth of the search, and vary the bases, the places and the durations.
+//
+// A stage may itself need a long fault, as when it waits for something to expire. So while no run has reached a
+// suspicion, the furthest runs are its bases. They get the first sort of trial, and the further ones.
 package trial

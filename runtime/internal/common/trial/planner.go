@@ -53,7 +53,8 @@ type Planner struct {
 
 // An effort counts the trials of a question.
 type effort struct {
-	trials, prolongations int
+	trials                int             // of the runs that have reached it
+	stages, prolongations int             // the most stages of a base so far, and the prolongations of such bases
 	wasBetween            map[string]bool // the kinds of long fault that have come between the stages
 }
 
@@ -90,7 +91,7 @@ func (p *Planner) Ran(c *wire.Chronicle, passages []funnel.Passage, keep func() 
 		return
 	}
 	for i, first := 0, p.rng.Intn(len(passages)); i < len(passages) && p.base == nil; i++ {
-		if passage := passages[(first+i)%len(passages)]; passage.Asked && passage.Passes {
+		if passage := passages[(first+i)%len(passages)]; passage.Asked && (passage.Passes || passage.IsPartial) {
 			p.base = p.consider(c, passage)
 		}
 	}
@@ -105,6 +106,9 @@ func (p *Planner) consider(c *wire.Chronicle, passage funnel.Passage) *base {
 	if e == nil {
 		e = &effort{wasBetween: map[string]bool{}}
 		p.efforts[passage.Question] = e
+	}
+	if len(passage.Stages) > e.stages {
+		e.stages, e.prolongations = len(passage.Stages), 0
 	}
 	isAffordable := p.trialCost <= share*p.restCost
 	if !isAffordable && e.trials >= freeTrials {
@@ -169,7 +173,9 @@ func (p *Planner) Prepare() {
 		return
 	}
 	b.made++
-	b.trials++
+	if !b.IsPartial {
+		b.trials++
+	}
 	p.isTrial = true
 	b.start(order)
 }
@@ -181,8 +187,11 @@ func (p *Planner) order(b *base) (Order, bool) {
 		return p.sample(b), true
 	case b.isSample:
 		return Order{}, false
-	case b.lasting != nil && b.made == 0:
+	case b.lasting != nil && b.made == 0 && b.prolongations < freeProlongations:
 		b.prolongations++
+		if b.IsPartial && b.prolongations%2 == 0 { // the next stage may need a long fault, but not the longest
+			return b.prolong((b.long[0].Limit / 2).Truncate(time.Millisecond)), true
+		}
 		return b.prolong(b.long[0].Limit), true
 	}
 	missing := b.missing()
@@ -228,8 +237,11 @@ func (p *Planner) sample(b *base) Order {
 	return Order{At: p.betweenStages(b), Long: kind.Name, Lasts: lasts}
 }
 
-// betweenStages returns the moment of a stage other than the last, unless there is only one.
+// betweenStages returns the moment of a stage other than the last of the question, unless there is only one.
 func (p *Planner) betweenStages(b *base) wire.Moment {
+	if b.IsPartial {
+		return b.Stages[p.rng.Intn(len(b.Stages))]
+	}
 	if len(b.Stages) < 2 {
 		return b.Began
 	}

@@ -72,3 +72,19 @@ func TestFaultThatNeverPassesSpoilsNeitherOthersNorTheSearch(t *testing.T) {
 		}
 	}
 }
+
+func TestBlockedSuspicionGetsLongFaults(t *testing.T) {
+	items := []ijon.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
+		{Name: "1/2 partition"}, {Name: "1/2 dropped", Kind: ijon.Info}, {Name: "2/2 expired"}, {Name: "2/2 dropped", Kind: ijon.Info},
+	}}}
+	counter, p := funnel.NewCounter(funnel.Questions("s", items, nil, nil), items), NewPlanner(mutate.NewRNG(1, 0, 0))
+	stage := wire.Moment{Order: 1, Time: time.Second}
+	c := &wire.Chronicle{Kinds: kinds, Bins: []wire.FirstHit{{At: stage}}, Faults: []wire.PastFault{{Began: stage, Until: 2 * time.Second}}}
+	counter.Hit(0)
+	counter.End(funnel.Ending{Class: verdict.Pass, Chronicle: c})
+	var got Order
+	p.Ran(c, counter.Passages(), func() Base { return func(o Order) { got = o } })
+	if p.Prepare(); got.Prolonged == nil || got.Lasts != time.Minute {
+		t.Errorf("got %+v, want the partition of the first stage for a minute", got)
+	}
+}
