@@ -80,9 +80,9 @@ func (a Account) Worked() uint64 { return a.Runs - (a.Silent - a.Unfinished) - a
 func (a Account) MostlyUnfinished() bool { return 2*a.Unfinished > a.Worked() }
 
 // And returns the verdict on two things together, such as two fuzz functions. The empty verdict
-// is that on nothing.
+// is that on nothing. Any other text, such as that of a search which has not ended, hides no doubt.
 func (v Verdict) And(other Verdict) Verdict {
-	if v == "" || v == Passed && other != "" || other == Failed {
+	if v == "" || v == Passed && other != "" || v != Failed && other == Inconclusive || other == Failed {
 		return other
 	}
 	return v

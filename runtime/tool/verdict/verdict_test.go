@@ -63,3 +63,11 @@ func TestAnd(t *testing.T) {
 		}
 	}
 }
+
+func TestAndKeepsADoubt(t *testing.T) {
+	for v, want := range map[Verdict]Verdict{"": Inconclusive, "pending": Inconclusive, Passed: Inconclusive, Failed: Failed} {
+		if got, swapped := v.And(Inconclusive), Inconclusive.And(v); got != want || swapped != want {
+			t.Errorf("%q and %q give %q and %q, want %q", v, Inconclusive, got, swapped, want)
+		}
+	}
+}
