@@ -8,6 +8,20 @@ import (
 	"time"
 )
 
+// A cluster goes on past a known failure of the final read. Its history then has no read.
+func TestHistoryWithoutARead(t *testing.T) {
+	f := newFake(t, 1, "")
+	Register{
+		Read:    func(_, _ string) (string, error) { return "", errTimeout },
+		Write:   func(_, _, _ string) error { return nil },
+		Options: patient,
+	}.Attach(f)
+	f.run(20)
+	if want := "Register: not decided: no read has succeeded"; !strings.Contains(f.log.String(), want) {
+		t.Errorf("the log lacks %q:\n%s", want, &f.log)
+	}
+}
+
 // TestVacuousChecks has harnesses whose checks could miss any fault. None may pass as decided.
 func TestVacuousChecks(t *testing.T) {
 	strict := Options{Timeout: time.Hour, MustDecide: true}

@@ -85,15 +85,17 @@ func (d *driver) needTwo(answered int) {
 }
 
 // doubtUnproven leaves a run without faults undecided if a kind of operation has never succeeded:
-// it tests nothing, and may exempt values from the checks.
+// it tests nothing, and may exempt values from the checks. For reads that holds with faults too. Such a run gets here if
+// the failure of its final read is known.
 func (d *driver) doubtUnproven() {
-	if run := d.run(); run == nil || !run.Faultless() {
-		return
-	}
+	run := d.run()
 	for _, k := range d.done.Kinds {
-		if k.OK == 0 {
+		if k.OK == 0 && run != nil && run.Faultless() {
 			d.cannotDecide(fmt.Sprintf("no %s has succeeded in a run without faults; the first of %d failed with %q (fix that function of the harness)", k.Name, k.Total(), k.Error))
 		}
+	}
+	if d.unproven("read") {
+		d.cannotDecide("no read has succeeded, so the history can contradict nothing (fix the known failure of the reads first)")
 	}
 }
 
