@@ -36,6 +36,7 @@ func (t *Target) hostVariable(binary string, env goenv.Env) string {
 		}
 	}
 	host := wire.Host{Package: t.Package.ImportPath, Variables: ordered.Distinct(names)}
+	host.OnlyComputes = !slices.ContainsFunc(files, func(file string) bool { return !build.OnlyComputes(file) })
 	for _, name := range slices.Concat(host.Variables, []string{abi.EnvC}) {
 		fmt.Fprintf(h, "%s=%q\n", name, env.Get(name))
 	}

@@ -24,6 +24,9 @@ const (
 	// Permissions are those that the simulator denies child processes.
 	Permissions Resource = "permissions"
 
+	// SimulatedC is lacking if C code has used the host, which cannot simulate it.
+	SimulatedC Resource = "simulation of C"
+
 	// Execution is lacking if a program that ijongo has built lies where none may run.
 	Execution Resource = "execution"
 
@@ -51,6 +54,9 @@ func (r Resource) heading() string {
 		return Prefix + "internal error, not a failure of the code under test (please report it)"
 	case Permissions:
 		return Prefix + "the simulator has confined a child process, so this is not a failure of the code under test"
+	case SimulatedC:
+		return Prefix + "C code was not simulated and may have used the files of this host, so the run is not decided " +
+			"(use Linux 5.11 on amd64 with FSGSBASE, or set IJONGO_C=real if the C code only computes)"
 	case Execution:
 		return Prefix + "a program lies in a directory that is mounted noexec (choose another with TMPDIR, XDG_CACHE_HOME or -dir)"
 	case Harness:
@@ -63,7 +69,7 @@ func (r Resource) heading() string {
 
 // printedIn returns the [Error] that another process has printed, or nil.
 func printedIn(text string) error {
-	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, Execution, Harness} {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, SimulatedC, Execution, Harness} {
 		heading := lack.heading() + ": "
 		if _, after, ok := strings.Cut(text, heading); ok {
 			detail := strings.TrimSpace(after)

@@ -16,4 +16,6 @@ type Host struct {
 	Package   string   // the import path of the harness
 	Variables []string // the names of those that the machines get
 	Build     string   // identifies the binaries, and the values of those variables; "" if they cannot be told from others
+
+	OnlyComputes bool `json:",omitempty"` // the C code of the programs, if there is any, opens no file
 }

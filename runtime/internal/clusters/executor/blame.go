@@ -24,6 +24,9 @@ func (e *Executor) ownFault(ended *os.ProcessState, output []byte) error {
 	if e.head != nil && e.head.Lack != 0 {
 		return crash.Explain(fmt.Errorf("a machine of the run in %s: %w", e.dir.Parent(), lackError(syscall.Errno(e.head.Lack))))
 	}
+	if err := blameRealC(output, e.host.OnlyComputes); err != nil {
+		return err
+	}
 	if err := e.crashed(ended, output); err != nil {
 		return err
 	}

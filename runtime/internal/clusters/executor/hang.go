@@ -56,6 +56,10 @@ func (e *Executor) explainHang() {
 	<-quit
 	defer os.Exit(2)
 	if text, err := os.ReadFile(e.dir.Output()); err == nil && unsimulatedIn(text) != "" {
+		if err := blameRealC(text, e.host.OnlyComputes); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			return
+		}
 		fmt.Fprintln(os.Stderr, "in this run", unsimulatedIn(text))
 	}
 	output, err := os.Open(e.dir.Output()) // it is removed when the run ends
