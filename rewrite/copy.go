@@ -62,9 +62,9 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 		prog.putPackage(q)
 	}
 	// The program has the hash of the manifest so far. These names must not outdate its stored coverage.
-	m.Checks = prog.statedChecks()
+	m.Checks, m.Outlines = prog.statedChecks()
 	m.Dependencies = prog.dependencies()
-	if len(m.Checks)+len(m.Dependencies) > 0 {
+	if len(m.Checks)+len(m.Outlines)+len(m.Dependencies) > 0 {
 		data, err = prog.encode(m)
 	}
 	if err := errors.Join(err, prog.beyond.err); err != nil {

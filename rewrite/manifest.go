@@ -40,6 +40,8 @@ type Manifest struct {
 	// during a run, such as in a call of Violated.
 	Checks map[string][]string `json:",omitempty"`
 
+	Outlines map[string]Outline `json:",omitempty"` // by fuzz function
+
 	// Dependencies are the counted packages that both the harness and a server merely use, such as gRPC.
 	Dependencies []string `json:",omitempty"`
 }

@@ -9,13 +9,16 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
+// An Outline says what the source of a fuzz function shows of its checks, beside their names.
+type Outline = violated.Outline
+
 var mentionsViolated = regexp.MustCompile(`\bViolated(In)?\b`)
 
-// statedChecks returns [Manifest.Checks]: the names of the checks that each fuzz function may report during a run.
-func (prog *program) statedChecks() map[string][]string {
+// statedChecks returns [Manifest.Checks] and [Manifest.Outlines].
+func (prog *program) statedChecks() (map[string][]string, map[string]Outline) {
 	hasClusterOrNodes := len(prog.harness) > 0 || prog.cfg.Nodes
 	if !prog.cfg.Harness || !hasClusterOrNodes {
-		return nil
+		return nil, nil
 	}
 	code := prog.loadReportingHelpers()
 	usesRuntime := dependents(prog.cfg.checked.selection.listed, inRuntime)
@@ -24,7 +27,7 @@ func (prog *program) statedChecks() map[string][]string {
 			code = append(code, p)
 		}
 	}
-	return violated.Names(code)
+	return violated.Find(code)
 }
 
 // loadReportingHelpers type-checks the packages that may call Violated and have no types yet, such as a helper of the

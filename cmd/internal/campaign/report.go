@@ -113,6 +113,7 @@ func (s *search) facts() progress.Facts {
 		Near:          s.Near != nil,
 		SharesGoals:   s.SharesChecks,
 		HasAssertions: s.hasAssertions(),
+		Draft:         s.draft(),
 		Unrepeated:    s.unrepeated,
 		Unreadable:    len(s.unread),
 		Stale:         s.stale,
@@ -124,6 +125,16 @@ func (s *search) facts() progress.Facts {
 		facts.Evaluations = s.evaluations
 	}
 	return facts
+}
+
+// draft returns the parts of the harness that are not filled in. Nodes that report results are no draft, and may have
+// an empty operation on purpose.
+func (s *search) draft() progress.Draft {
+	code := s.Target.Checks
+	if code == nil || code.Calls.ReportResults() {
+		return progress.Draft{}
+	}
+	return progress.Draft{EmptyOps: code.EmptyOps, Unattached: code.Unattached}
 }
 
 // hasAssertions reports whether an annotation or a call of Violated can fail a run.

@@ -185,7 +185,11 @@ func (t *Target) Process(b *build.Binary) process.Target {
 	if t.Package.Simulated {
 		env = env.With(t.hostVariable(b.Path, env))
 	}
-	process := process.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
+	code := t.code(b)
+	if t.Package.Nodes {
+		env = env.With(wire.EnvCalls + "=" + code.Calls.String())
+	}
+	process := process.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: code}
 	process.Unset, process.Optional = t.withheldVariables(), t.optionalVariables()
 	process.SetSecrets(t.secrets(b.Path))
 	if b.Manifest != nil {

@@ -13,7 +13,7 @@ import (
 func (t *Target) code(b *build.Binary) *judge.Code {
 	c := new(judge.Code)
 	if b.Manifest != nil {
-		c.Checks = b.Manifest.Checks[t.Name]
+		c.Checks, c.Outline = b.Manifest.Checks[t.Name], b.Manifest.Outlines[t.Name]
 	}
 	hasAllSource := t.bundled == nil && len(t.Package.Programs) == len(t.Package.RequiredPrograms())
 	if hasAllSource {

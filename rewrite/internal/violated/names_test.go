@@ -21,7 +21,7 @@ func TestNames(t *testing.T) {
 		"FuzzValue":   {"", "in a table"},
 		"FuzzLate":    {"added by a client"},
 	}
-	if got := Names(list); !reflect.DeepEqual(got, want) {
+	if got, _ := Find(list); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -27,26 +27,31 @@ type declaration struct {
 
 type program map[symbol][]declaration
 
-// Names returns, for each fuzz function, regular expressions for the names of the checks that it may report.
-// It leaves out a function without such checks.
-func Names(list []*packages.Package) map[string][]string {
+// Find returns, for each fuzz function, regular expressions for the names of the checks that it may report, and its
+// outline. It leaves out what is empty.
+func Find(list []*packages.Package) (map[string][]string, map[string]Outline) {
 	p := program{}
 	for _, pkg := range list {
 		for _, file := range pkg.Syntax {
 			p.add(pkg, file)
 		}
 	}
-	all := map[string][]string{}
+	all, outlines := map[string][]string{}, map[string]Outline{}
 	for s := range p {
 		if !strings.HasPrefix(s.name, "Fuzz") {
 			continue
 		}
-		names := append(all[s.name], namesIn(p.reach(s))...) // several packages may have a function of this name
+		code := p.reach(s)
+		names := append(all[s.name], namesIn(code)...) // several packages may have a function of this name
 		if len(names) > 0 {
 			all[s.name] = ordered.Distinct(names)
 		}
+		outline := outlines[s.name]
+		if p.outline(&outline, s, code); !outline.isZero() {
+			outlines[s.name] = outline
+		}
 	}
-	return all
+	return all, outlines
 }
 
 func (p program) add(pkg *packages.Package, file *ast.File) {

@@ -38,6 +38,7 @@ func (e Evaluations) Doubt() string {
 
 // doubtChecks adds the doubts about checks that the user has declared or asked for, and that no run has made.
 func doubtChecks(p *Progress, facts Facts) {
+	doubtDraft(p, facts)
 	if doubt := facts.Evaluations.Doubt(); doubt != "" {
 		p.addUntested(doubt)
 	}

@@ -2,12 +2,10 @@ package progress
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,6 +20,7 @@ type Facts struct {
 	Near          bool        // the search tries only edits of the user's scenario
 	SharesGoals   bool        // the caller judges the answers, together with those of other fuzz functions
 	HasAssertions bool        // an annotation or a call of Violated can fail a run
+	Draft         Draft       // the parts of the harness that are not filled in
 	Unrepeated    bool        // a stored failure has not repeated, although the code is the same
 	Unreadable    int         // the number of scenarios in testdata that cannot be read
 	Stale         []string    // for each scenario in testdata that neither fails nor passes, its position and the reason
@@ -40,7 +39,6 @@ func AddVerdict(p *Progress, facts Facts) {
 	doubtMasks(p)
 	doubtRunsSetAside(p, facts)
 	doubtOperations(p, facts)
-	doubtRealC(p)
 	// What keeps most runs from their checks also explains a check that was never made, so only that is said.
 	switch runs := p.account(); {
 	case runs.ToldNothing():
@@ -200,14 +198,4 @@ func mostlyUnfinished(p *Progress) string {
 		why = "they ended with a failure that is known or set aside (fix it, or avoid it with -set or in the harness)"
 	}
 	return fmt.Sprintf("%d of the %s that did some work have not got through their checks: %s", p.Unfinished, plural.Of(p.account().Worked(), "run"), why)
-}
-
-// doubtRealC adds a doubt if C code has used the host, because the host cannot simulate it. The machines then share
-// its files, and no fault reaches them. The user accepts that by asking for real C.
-func doubtRealC(p *Progress) {
-	const accepted = abi.EnvC + "=real"
-	usesHost := strings.Contains(p.Unsimulated, "for C, which uses those of the host")
-	if usesHost && !strings.Contains(p.Unsimulated, accepted) {
-		p.addUntested(quote.Line(p.Unsimulated) + " (search on Linux for amd64, or set " + accepted + " if the C code only computes)")
-	}
 }

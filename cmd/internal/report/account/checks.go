@@ -14,7 +14,7 @@ import (
 
 // checks names the checks, and the machines that each has read.
 func (s *search) checks() {
-	var reading, occasional, others []string
+	var reading, occasional, idle, others []string
 	for _, c := range s.account.Checks {
 		switch name, read := strconv.Quote(c.Name), s.readBy(c); {
 		case c.Name == wire.DecidedCheck: // it only concludes the other checks of its workload
@@ -24,6 +24,8 @@ func (s *search) checks() {
 			occasional = append(occasional, name+" in "+plural.Of(c.Runs, "run"))
 		case c.Final && c.Runs == 0:
 			others = append(others, name+" never ran")
+		case s.account.Nodes != nil && c.Runs == 0:
+			idle = append(idle, name)
 		default:
 			others = append(others, name)
 		}
@@ -45,6 +47,7 @@ func (s *search) checks() {
 	}
 	s.list(row{Label: "checks", Lead: lead, Items: all, Sep: "; "}, 0, 1, 3)
 	s.list(row{Label: "checks", Lead: "applied: ", Items: occasional, Sep: "; "}, 0, 1, 2)
+	s.list(row{Label: "checks", Lead: "nothing to judge: ", Items: idle, Sep: "; "}, 2)
 	s.list(row{Label: "checks", Lead: "never evaluated: ", Items: s.tested.Vacuous}, 2)
 }
 
