@@ -16,9 +16,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/runtime/tool/wire"
-
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file draws small servers, each with at most one bug and some harmless traits. The server in testdata/verdicts
