@@ -192,7 +192,11 @@ func (o *reporter) end(r *campaign.Result) error {
 		return err
 	}
 	if o.why && !o.json && o.err == nil {
-		o.err = write(o.stdout, report.Why(r.Why, o.Sources))
+		out := o.stdout
+		if o.comment { // the table is no Markdown, and has no limit
+			out = o.stderr
+		}
+		o.err = write(out, report.Why(r.Why, o.Sources))
 	}
 	if o.err != nil {
 		return o.err
