@@ -37,7 +37,7 @@ func TestAScenarioIsParsedWhereItEnters(t *testing.T) {
 
 func parsesScenario(file *ast.File) bool {
 	for n := range ast.Preorder(file) {
-		if s, ok := n.(*ast.SelectorExpr); ok && slices.Contains([]string{"Parse", "Is"}, s.Sel.Name) {
+		if s, ok := n.(*ast.SelectorExpr); ok && slices.Contains([]string{"Parse", "ParseFile", "Is"}, s.Sel.Name) {
 			if pkg, ok := s.X.(*ast.Ident); ok && pkg.Name == "scenario" {
 				return true
 			}

@@ -28,11 +28,12 @@ type disuse struct {
 
 // add counts a run that has not failed.
 func (d *disuse) add(s *scenario.Scenario, p *wire.Played) {
-	if !isJudgedByKind(s) || !s.OfNodes && p.Missed != nil { // a cluster leaves out the steps after a missed trigger
+	lacksLaterSteps := p.Missed != nil && len(p.Acted) < len(s.Steps) // a cluster leaves them out
+	if !isJudgedByKind(s) || lacksLaterSteps {
 		return
 	}
 	steps := ordered.Filter(p.Doubtful, func(i wire.Idle) bool { return slices.Contains(p.Failed, i.Step) })
-	if s.OfNodes {
+	if s.IsLoose() { // in any other scenario, an idle step is judged by itself
 		isOnlyMissed := func(i wire.Idle) bool { return s.Steps[i.Step].When != nil && p.Came[i.Step] == "" }
 		steps = append(steps, slices.DeleteFunc(slices.Clone(p.Idle), isOnlyMissed)...)
 		slices.SortStableFunc(steps, func(a, b wire.Idle) int { return a.Step - b.Step })
@@ -45,11 +46,8 @@ func (d *disuse) add(s *scenario.Scenario, p *wire.Played) {
 
 // isJudgedByKind reports whether s expects a failure, and no single run is asked for the effects of all its requests.
 func isJudgedByKind(s *scenario.Scenario) bool {
-	if s.OfNodes {
-		isHandwritten := s.Seeds == 0 && !slices.ContainsFunc(s.Steps, scenario.Step.HasRecord)
-		return s.IsLoose() || s.Expect != "" && isHandwritten
-	}
-	return s.Expect != "" && (Drawn(s) || s.Ready == 0)
+	recordsNothing := s.Ready == 0 && !slices.ContainsFunc(s.Steps, scenario.Step.HasRecord)
+	return s.IsLoose() || s.Expect != "" && (Drawn(s) || recordsNothing)
 }
 
 // A stepKind is what similar steps have in common, whatever their machines, arguments and times.
@@ -65,7 +63,7 @@ type tally struct{ all, idle int }
 
 // wasted returns the steps that keep the runs from showing a fix.
 func (d *disuse) wasted(s *scenario.Scenario) []wire.Idle {
-	hasRecords := s.OfNodes && slices.ContainsFunc(s.Steps, scenario.Step.HasRecord)
+	hasRecords := s.IsLoose() && slices.ContainsFunc(s.Steps, scenario.Step.HasRecord)
 	hasActed := func(step scenario.Step) bool {
 		switch {
 		case hasRecords:
@@ -88,8 +86,8 @@ func (d *disuse) wasted(s *scenario.Scenario) []wire.Idle {
 			requests = requests.plus(isIdle[i])
 		}
 	}
-	needsNoLuck := s.OfNodes && s.Seeds > 0 && s.Fails == s.Seeds
-	noRequestWorks := requests.idle == requests.all && (s.OfNodes || requests.all >= manyOfCluster)
+	needsNoLuck := s.IsLoose() && s.Seeds > 0 && s.Fails == s.Seeds
+	noRequestWorks := requests.idle == requests.all && (s.ErrorIsDecided() || requests.all >= manyOfCluster)
 	return ordered.Filter(idle, func(i wire.Idle) bool {
 		step := s.Steps[i.Step]
 		switch kind := kinds[kindOf(step)]; {
