@@ -14,8 +14,10 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
+	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
@@ -73,6 +75,39 @@ func (prog *program) planChanges() error {
 // touches reports whether a change is in what a package compiles or embeds. The set may be nil.
 func touches(set *change.Set, p *packages.Package) bool { return set.Touches(p.Dir, p.EmbedPatterns) }
 
+// usersOfChange returns the paths of the packages that may use a changed declaration. It leaves out the modules in the module
+// cache that have no such declaration themselves, because they would take long to build.
+func usersOfChange(set *change.Set, loaded []*packages.Package) map[string]bool {
+	modules := map[string]bool{}
+	users := dependents(loaded, func(p *packages.Package) bool {
+		declares := isInstrumentable(p) && set.ReachesImporters(p.Dir, p.EmbedPatterns)
+		if declares {
+			modules[p.Module.Path] = true
+		}
+		return declares
+	})
+	for p := range packages.Postorder(loaded) {
+		if p.Module != nil && golist.InCache(p.Module) && !modules[p.Module.Path] {
+			delete(users, p.PkgPath)
+		}
+	}
+	return users
+}
+
+// saysHowToTest reports whether a file is a test, or sets up a harness. Its changes need no run. The code of a node, which
+// imports package nodes only for its Env, is no such file.
+func (f *file) saysHowToTest() bool {
+	if isTestFile(f.name) || !f.isOfHarness() {
+		return isTestFile(f.name)
+	}
+	setsUp := func(spec *ast.ImportSpec) bool {
+		path := gocode.ImportPath(spec)
+		return path == "testing" || isForHarnesses(spec) && path != module.Runtime+"/nodes"
+	}
+	namesCluster := func(e *ast.SelectorExpr) bool { return e.Sel.Name == "Cluster" }
+	return slices.ContainsFunc(f.ast.Imports, setsUp) || slices.ContainsFunc(slices.Collect(gocode.Nodes[*ast.SelectorExpr](f.ast)), namesCluster)
+}
+
 // findChanges compares the linked files with the base, apart from those of the harness.
 func (prog *program) findChanges() (all []changedFile) {
 	set := prog.cfg.Before
@@ -92,14 +127,14 @@ func (prog *program) findChanges() (all []changedFile) {
 	uncovered := map[*ast.FuncDecl]bool{}
 	for _, p := range ordered.Filter(linked, isTyped) {
 		for _, f := range p.files {
-			if !f.isOfHarness() {
+			if !f.saysHowToTest() {
 				all = append(all, changedFile{f, comparison.Find(f.changeSource()), false})
 			}
 		}
 		// Calls of a removed method may now reach that of an embedded field, which then counts as new.
 		for _, m := range comparison.RemovedMethods(p.Package.Package) {
 			switch f, fn := prog.promoted(p, m); {
-			case fn != nil && !uncovered[fn] && !f.isOfHarness():
+			case fn != nil && !uncovered[fn] && !f.saysHowToTest():
 				uncovered[fn] = true
 				all = append(all, changedFile{f, change.All(prog.Fset, fn, f.Src), false})
 			case fn == nil && m.Matters:

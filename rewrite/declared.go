@@ -53,7 +53,7 @@ func (b *blockPlan) planDeclaration(p *pkg, d change.Declaration) error {
 	own, all := ordered.Map(p.files, (*file).changeSource), filesOf(slices.Concat(prog.pkgs, prog.tests))
 	for _, ofHarness := range []bool{false, true} {
 		files := ordered.Map(ordered.Filter(all, func(f *file) bool {
-			return f.skipped == "" && f.isOfHarness() == ofHarness && (f.pkg.ForTest != "" || prog.links(f.pkg.PkgPath))
+			return f.skipped == "" && f.saysHowToTest() == ofHarness && (f.pkg.ForTest != "" || prog.links(f.pkg.PkgPath))
 		}), (*file).changeSource)
 		limit := d.Limit(own, files)
 		if b.addLimit(p, limit) || d.IsLocal() {

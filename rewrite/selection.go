@@ -157,8 +157,8 @@ func mayInstrument(p *packages.Package) error {
 }
 
 // addImported adds what the patterns stand for beside the packages they
-// match: packages of modules to instrument, those that have changed, and with
-// Hook those of the main module, as far as they are imported.
+// match: packages of modules to instrument, those that have changed or may use a
+// changed declaration, and with Hook those of the main module, as far as they are imported.
 func (prog *program) addImported(sel *selection, loaded []*packages.Package) error {
 	wanted := map[string]bool{}
 	for _, m := range prog.cfg.Modules {
@@ -171,6 +171,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 			}
 		}
 	}
+	users := usersOfChange(prog.cfg.Before, loaded)
 	packages.Visit(loaded, nil, func(p *packages.Package) {
 		if p.Module != nil && p.Module.Path == module.Runtime {
 			prog.declares = true
@@ -183,7 +184,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if want {
 			wanted[p.Module.Path] = true
 		}
-		hasChanged := prog.links(p.PkgPath) && touches(prog.cfg.Before, p)
+		hasChanged := prog.links(p.PkgPath) && (touches(prog.cfg.Before, p) || users[p.PkgPath])
 		if want || hasChanged || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.annotated(p.PkgPath)) {
 			sel.add(p.PkgPath)
 		}

@@ -43,6 +43,34 @@ func (s *Set) HasLostNames(dir string) bool {
 	return len(onlyIn(before, after))+len(onlyIn(oldMembers, members)) > 0
 }
 
+// ReachesImporters reports whether the change of a package can alter what the unchanged code of other packages does with
+// its names: a constant, a variable or a type has changed, or a name is gone. The nil Set has no such change.
+func (s *Set) ReachesImporters(dir string, embedPatterns []string) bool {
+	if s == nil {
+		return false
+	}
+	old, now := s.sources(dir, false)
+	kept := declarationTexts(now)
+	for text := range declarationTexts(old) {
+		if !kept[text] {
+			return true
+		}
+	}
+	return s.HasLostNames(dir) || s.embedsChange(dir, embedPatterns)
+}
+
+func declarationTexts(files []*source) map[string]bool {
+	texts := map[string]bool{}
+	for _, s := range files {
+		for _, u := range s.units() {
+			if _, isFunc := u.node.(*ast.FuncDecl); !isFunc {
+				texts[u.parts()[0].text] = true
+			}
+		}
+	}
+	return texts
+}
+
 // Compare decides which of the new names in some packages are true renames. The packages have syntax and types.
 func (s *Set) Compare(pkgs []*packages.Package) *Comparison {
 	pairs := map[site]string{}
