@@ -313,7 +313,7 @@ func TestLimits(t *testing.T) {
 	checkEdits(t, []edit{
 		{"above", function("if n > most {}"), raise, "limit most: (_) or ((n) > ( (16) ))"},
 		{"from the left", function("if most/2 >= n {}"), raise, "limit most: !(_) or !((n) <= ( (16) / 2))"},
-		{"a value with an effect", function("if <-c == most {}"), raise, "limit most: (_)"},
+		{"a value with an effect", function("if <-c == most {}"), raise, "limit most: (_ == (most)) or ((_) == ( (16) ))"},
 		{"min", function("n = min(<-c, most)"), raise, "limit most: (_ > (most)) or ((_) > ( (16) ))"},
 		{"an old value that does not fit", "const most = 300\nfunc f(n int8) { g(n > most) }", []string{"300", "3"}, "limit most: (_)"},
 		{"a variable", "var most = 4\nfunc f(n int) { g(n >= most) }", []string{"4", "5"}, "limit most: (_) or ((n) >= ( (4) ))"},

@@ -22,8 +22,8 @@ type Limit struct {
 
 // A Compared is one place at which a value is compared with a limit.
 type Compared struct {
-	Node ast.Expr // the comparison, or the argument of min or max that is not the limit
-	Type string   // of the latter, as the file calls it; "" for a comparison
+	Node ast.Expr // the comparison, or only its value if that has an effect or is an argument of min or max
+	Type string   // of that value, as the file calls it; "" for a comparison
 	In   ast.Node // the function around it
 
 	// Met are conditions that say whether the limit is met: the first with the new value, and a second with the old
@@ -108,20 +108,17 @@ func (f Source) compared(n ast.Expr, in ast.Node, c comparison, oldOp token.Toke
 	found := &Compared{Node: n, In: in, Met: []string{c.met(Value)}}
 	found.WhyNotMet, found.WhyAlwaysMet = text+" was never "+strconv.FormatBool(c.isTrueIfMet()), text+" was never "+strconv.FormatBool(!c.isTrueIfMet())
 	canRepeat, again := f.onlyReads(c.value), value
-	if _, isCall := n.(*ast.CallExpr); isCall {
-		t := info.TypeOf(n)
-		name := types.TypeString(t, func(p *types.Package) string {
-			if p == f.Pkg.Types {
-				return ""
-			}
-			return p.Name()
-		})
-		if named := f.eval(n.Pos(), name); named.Type == nil || !types.Identical(named.Type, t) || !f.onlyReads(c.limit) || info.Types[c.value].Value != nil {
-			return nil
-		}
-		limit := types.ExprString(c.limit)
-		found.Node, found.Type, found.Met = c.value, name, []string{c.met(Value + " > (" + limit + ")")}
+	limit, typ := types.ExprString(c.limit), f.typeName(c.value)
+	canTakeValue := typ != "" && f.onlyReads(c.limit) && info.Types[c.value].Value == nil
+	_, isCall := n.(*ast.CallExpr)
+	if isCall && !canTakeValue {
+		return nil
+	}
+	if isCall {
 		found.WhyNotMet, found.WhyAlwaysMet = value+" was never above "+limit, value+" was always above "+limit
+	}
+	if canTakeValue && (isCall || !canRepeat) {
+		found.Node, found.Type, found.Met = c.value, typ, []string{c.met(Value + " " + c.op.String() + " (" + limit + ")")}
 		canRepeat, again = true, Value
 	}
 	rest := " " + oldOp.String() + " (" + oldLimit + ")"
@@ -131,6 +128,21 @@ func (f Source) compared(n ast.Expr, in ast.Node, c comparison, oldOp token.Toke
 		found.WhyNotMet, found.WhyAlwaysMet = found.WhyNotMet+" with either value", found.WhyAlwaysMet+" with either value"
 	}
 	return found
+}
+
+// typeName returns what the file calls the type of an expression at its place, or "" if it has no name for it there.
+func (f Source) typeName(e ast.Expr) string {
+	t := f.Pkg.TypesInfo.TypeOf(e)
+	name := types.TypeString(t, func(p *types.Package) string {
+		if p == f.Pkg.Types {
+			return ""
+		}
+		return p.Name()
+	})
+	if named := f.eval(e.Pos(), name); !named.IsType() || !types.Identical(named.Type, t) {
+		return ""
+	}
+	return name
 }
 
 // eval checks an expression at a position of the file. The result has no type if it has no meaning there.
