@@ -186,9 +186,14 @@ func share(all uint64, workers, i int) uint64 {
 	return n
 }
 
+// Reports come less often than every second if they would take more than 1/reportShare of the time. With many
+// suspicions both a report and the search take longer, so the cost of reports would otherwise grow with the square.
+const reportShare = 5
+
 // loop receives events until the workers have ended and the last failure is refined.
 func (s *search) loop(ctx context.Context) {
 	second := time.Tick(time.Second)
+	var nextReport time.Time
 	for {
 		s.dropKnown()
 		s.startTriage(ctx)
@@ -203,9 +208,12 @@ func (s *search) loop(ctx context.Context) {
 		case e := <-s.results:
 			s.receive(e)
 		case <-second:
-			p := s.report()
-			if s.cover.Due() {
-				s.fail(s.cover.Save(p))
+			if began := time.Now(); began.After(nextReport) {
+				p := s.report()
+				nextReport = began.Add(reportShare * time.Since(began))
+				if s.cover.Due() {
+					s.fail(s.cover.Save(p))
+				}
 			}
 			s.fail(s.addPending())
 		}
