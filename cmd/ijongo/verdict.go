@@ -105,9 +105,4 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *rules.Ver
 }
 
 // caveatOf is the caveat of one run.
-func caveatOf(o wire.Outcome) string {
-	if o.Played == nil {
-		return ""
-	}
-	return report.Caveat(o.Played.Workloads, 1)
-}
+func caveatOf(o wire.Outcome) string { return report.Caveat(o.Workloads(), 1) }

@@ -357,9 +357,23 @@ type Outcome struct {
 	Skipped  bool     // t.Skip
 	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run
 
+	Unchecked string `json:",omitempty"` // why the run is not decided, if a check has had to forget something
+
 	UsedClock bool `json:",omitempty"` // in answer to a Request: the code has used the clock that follows from its input
 
 	RecoveryHasAsked bool `json:",omitempty"` // in answer to a Request: nodes have had a request that is no step of the input
+}
+
+// Workloads returns the report that says whether the run is decided, or nil. A plain fuzz function has one only if the
+// run is not.
+func (o *Outcome) Workloads() *Workloads {
+	switch {
+	case o.Played != nil:
+		return o.Played.Workloads
+	case o.Unchecked != "":
+		return &Workloads{Undecided: 1, Why: o.Unchecked}
+	}
+	return nil
 }
 
 // FailsWith reports whether the run has failed, and with this key.

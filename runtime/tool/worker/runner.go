@@ -239,7 +239,7 @@ func (r *runner) noteUnchecked() {
 	if r.outcome.Workloads == nil {
 		r.outcome.Workloads = new(wire.Workloads)
 	}
-	r.outcome.Workloads.Undecided, r.outcome.Workloads.Why = 1, why
+	r.outcome.Workloads.Undecided, r.outcome.Workloads.Why, r.res.Unchecked = 1, why, why
 }
 
 // withRecovered adds the run's violated annotation to the text of a failure that does not mention it.

@@ -152,9 +152,7 @@ func (v *Verdict) Doubt() string {
 // Count adds a run.
 func (v *Verdict) Count(o wire.Outcome) {
 	v.Tried++
-	if o.Played != nil {
-		v.Workloads = v.Workloads.Plus(o.Played.Workloads)
-	}
+	v.Workloads = v.Workloads.Plus(o.Workloads())
 }
 
 func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
