@@ -27,8 +27,7 @@ type Suspicion struct {
 
 // The limits of suspicions.
 const (
-	MaxSuspicions = 7000                   // of a program
-	MaxFollowed   = MaxSuspicions + maxIDs // of [Run.Suspicions], which also has annotations
+	MaxSuspicions = 7000 // of a program
 
 	MaxStages = 12
 	MaxValues = 4 // of a place

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
@@ -105,6 +104,7 @@ func (s *search) traceFailures(ctx context.Context) error {
 
 // keepNearest writes the best run of each question to the campaign directory.
 func (s *search) keepNearest() error {
+	funnels := s.goals.counts.ByName()
 	for _, q := range s.goals.questions {
 		if q.IsBlock() {
 			continue
@@ -112,11 +112,11 @@ func (s *search) keepNearest() error {
 		if err := s.Folder.ForgetNearest(q.Name); err != nil {
 			return err
 		}
-		i := slices.IndexFunc(s.goals.counts.Each, func(f wire.Funnel) bool { return f.Name == q.Name && f.Nearest.Run != nil })
-		if i < 0 {
+		f := funnels[q.Name]
+		if f == nil || f.Nearest.Run == nil {
 			continue
 		}
-		best := s.goals.counts.Each[i].Nearest
+		best := f.Nearest
 		input, depth := best.Run.Input, funnel.Depth(best.Depth)
 		if p := best.Run.Played; p != nil && p.Scenario != "" {
 			input = []byte(p.Scenario)

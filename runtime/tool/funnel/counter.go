@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -134,6 +135,9 @@ type Ending struct {
 // End counts the run in hand. It reports whether that has got further than any earlier run, or is the first to pass
 // after getting so far. The counts should then be sent before the process can die.
 func (c *Counter) End(e Ending) (isNews bool) {
+	if e.Keep != nil { // the run may be the nearest of many questions
+		e.Keep = sync.OnceValue(e.Keep)
+	}
 	traits := c.traits.number(e.Traits)
 	c.runs++
 	c.all = countEach(c.all, traits)
@@ -205,10 +209,10 @@ func (t *tally) countEnding(e *Ending) (passes bool) {
 		ends.Failed++
 	case e.Class == verdict.Known:
 		ends.Known++
-	case e.Class == verdict.Untold && !t.isCheckedDespiteExcuse(e.Chronicle), t.needsChecks(e.Chronicle) && e.Chronicle.IsCut:
-		ends.Excused++
 	case t.hasDropped && t.IsCheck(): // the attempt that it has dropped might have been complete
 		ends.Dropped++
+	case e.Class == verdict.Untold && !t.isCheckedDespiteExcuse(e.Chronicle), t.needsChecks(e.Chronicle) && e.Chronicle.IsCut:
+		ends.Excused++
 	case t.isLate(e.Chronicle):
 		ends.Late++
 	default:

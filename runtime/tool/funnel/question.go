@@ -80,12 +80,16 @@ func (q *Question) IsBlock() bool { return q.Goal == ijon.ChangeGoal && q.Suspic
 // ofGoal is Questions without the changed blocks.
 func ofGoal(goal string, items []ijon.Item, annotations []ijon.Annotation, places map[string][]ijon.ID) (all []Question) {
 	isStage := map[string]bool{} // by the key of an annotation
+	isAmbiguous := ambiguousNames(items)
 	for k := range items {
 		item := &items[k]
 		if !item.IsSuspicion() || goal != "" && item.Goal != goal {
 			continue
 		}
 		q := ofSuspicion(items, k)
+		if isAmbiguous[item.Name] {
+			q.Name = item.Package + "." + item.Name
+		}
 		q.Asked = goal != "" || !item.Rare && !item.Observe
 		all = append(all, q)
 		for _, place := range places[item.Key] {
@@ -128,17 +132,25 @@ func Places() map[string][]ijon.ID {
 	return places
 }
 
+// ambiguousNames returns the names that suspicions with different keys have.
+func ambiguousNames(items []ijon.Item) map[string]bool {
+	keys, isAmbiguous := map[string]string{}, map[string]bool{} // by name
+	for k := range items {
+		if item := &items[k]; item.IsSuspicion() {
+			if key, isKnown := keys[item.Name]; isKnown && key != item.Key {
+				isAmbiguous[item.Name] = true
+			}
+			keys[item.Name] = item.Key
+		}
+	}
+	return isAmbiguous
+}
+
 // ofSuspicion returns the question of the item at an index.
 func ofSuspicion(items []ijon.Item, index int) Question {
 	item := &items[index]
 	stages := item.Stages()
 	q := Question{Name: item.Name, Goal: item.Goal, Suspicion: item, Items: []int{index}, Reach: Passing(len(stages)), Last: Passing(len(stages))}
-	isNamesake := func(other ijon.Item) bool {
-		return other.IsSuspicion() && other.Name == item.Name && other.Key != item.Key
-	}
-	if slices.ContainsFunc(items, isNamesake) {
-		q.Name = item.Package + "." + item.Name
-	}
 	switch {
 	case !q.IsCheck():
 	case len(stages) > 1:

@@ -4,6 +4,15 @@ package wire
 
 import "bytes"
 
+// ByName returns the funnels by their names.
+func (f *Funnels) ByName() map[string]*Funnel {
+	all := make(map[string]*Funnel, len(f.Each))
+	for i := range f.Each {
+		all[f.Each[i].Name] = &f.Each[i]
+	}
+	return all
+}
+
 // One run is often the nearest of many funnels, so a message has it only once.
 
 // OmitRepeatedRuns removes each nearest run that is the same as the one before it.

@@ -79,6 +79,8 @@ type Search struct {
 	Code    *Code
 	Nearest map[string]*Run // by the name of a question
 	Account *wire.Account   // nil if afl-fuzz has searched
+
+	funnels funnelIndex
 }
 
 // Found is a failure of a search.
@@ -93,6 +95,7 @@ type Found struct {
 
 // Answers returns one for each question.
 func (s *Search) Answers() (all []Answer) {
+	s.funnels = funnelIndex{}
 	for i := range s.Questions {
 		all = append(all, s.answer(&s.Questions[i]))
 	}
@@ -100,7 +103,7 @@ func (s *Search) Answers() (all []Answer) {
 }
 
 func (s *Search) answer(q *funnel.Question) Answer {
-	counts := countsOf(&s.Counts, q)
+	counts := s.funnels.countsOf(&s.Counts, q)
 	a := Answer{
 		Name: q.Name, Reached: runsFrom(counts, q.Reach), Passed: counts.Ends.Passed,
 		Tag: q.Goal, Asked: q.Asked, Suspicion: q.Suspicion != nil, Never: q.IsCheck(), Runs: s.Counts.Runs, Ends: counts.Ends,
@@ -136,10 +139,16 @@ func (s *Search) answer(q *funnel.Question) Answer {
 	return a
 }
 
+// A funnelIndex has the funnels of some counts by their names, since a search may have thousands of questions.
+type funnelIndex map[*wire.Funnels]map[string]*wire.Funnel
+
 // countsOf returns the counts for a question, which are zero before the first run.
-func countsOf(all *wire.Funnels, q *funnel.Question) *wire.Funnel {
-	if i := slices.IndexFunc(all.Each, func(f wire.Funnel) bool { return f.Name == q.Name }); i >= 0 {
-		return &all.Each[i]
+func (x funnelIndex) countsOf(all *wire.Funnels, q *funnel.Question) *wire.Funnel {
+	if x[all] == nil {
+		x[all] = all.ByName()
+	}
+	if counts := x[all][q.Name]; counts != nil {
+		return counts
 	}
 	return new(wire.Funnel)
 }
@@ -160,7 +169,7 @@ func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) F
 	runs := ordered.Filter(counts.Failures, func(r wire.FailingRuns) bool { return slices.Contains(found.Keys, r.Key) })
 	var again []wire.FailingRuns
 	if found.Again != nil {
-		again = countsOf(found.Again, q).Failures
+		again = s.funnels.countsOf(found.Again, q).Failures
 	}
 	for _, r := range slices.Concat(runs, again) {
 		f.Reached, f.Stages = f.Reached || r.Runs > 0, max(f.Stages, r.Stages)
