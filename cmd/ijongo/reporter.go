@@ -162,8 +162,7 @@ func (o *reporter) result(r *campaign.Result) error {
 	if o.inReview {
 		return nil
 	}
-	text, err := o.Differences()
-	return cmp.Or(err, write(o.stdout, text))
+	return write(o.stdout, o.Differences(r.Differences))
 }
 
 // abort prints the failures that a campaign had found before an error ended it, and returns the error.

@@ -11,10 +11,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -47,16 +45,8 @@ func isAccepted(a answer.Answer) bool {
 }
 
 // Differences returns what [Search.differences] adds, for the search of a bundle that was made with -changed.
-func (o *Search) Differences() (string, error) {
-	if o.Aim.Blocks == 0 {
-		return "", nil
-	}
-	p, err := cover.Read(filepath.Join(o.Target.Dir, o.Target.Campaign, cover.FileName))
-	if err != nil {
-		return "", err
-	}
-	found := coverage.Differences{Runs: p.Runs, Items: ordered.Filter(p.Items, (*cover.Item).Difference)}
-	return doc.Text(func(d *doc.Document) { o.differences(d, found) }), nil
+func (o *Search) Differences(found coverage.Differences) string {
+	return doc.Text(func(d *doc.Document) { o.differences(d, found) })
 }
 
 // differences says where the old code would have decided otherwise, whether or not a check has failed.
