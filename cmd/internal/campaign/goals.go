@@ -102,8 +102,11 @@ func (s *search) traceFailures(ctx context.Context) error {
 	return nil
 }
 
+// mostKeptWhenInterrupted bounds the nearest runs that an interrupted search stores. Thousands would take a minute.
+const mostKeptWhenInterrupted = 64
+
 // keepNearest writes the best run of each question to the campaign directory.
-func (s *search) keepNearest() error {
+func (s *search) keepNearest(ctx context.Context) error {
 	funnels := s.goals.counts.ByName()
 	for _, q := range s.goals.questions {
 		if q.IsBlock() {
@@ -113,7 +116,8 @@ func (s *search) keepNearest() error {
 			return err
 		}
 		f := funnels[q.Name]
-		if f == nil || f.Nearest.Run == nil {
+		mustHurry := ctx.Err() != nil && len(s.goals.nearest) >= mostKeptWhenInterrupted
+		if f == nil || f.Nearest.Run == nil || mustHurry {
 			continue
 		}
 		best := f.Nearest

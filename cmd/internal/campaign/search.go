@@ -133,7 +133,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.last = true
 	s.fail(s.pending.close())
 	s.fail(s.keepDearest())
-	s.fail(s.keepNearest())
+	s.fail(s.keepNearest(ctx))
 	p := s.report()
 	why := s.writeWhy()
 	s.fail(s.cover.ShortenDifferences(ctx, process.NewRunner(s.Target, s.Timeout)))
