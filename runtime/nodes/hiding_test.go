@@ -166,7 +166,7 @@ func TestGoroutinesStopWithoutAQuorum(t *testing.T) {
 		c.Progress()
 		c.Stops(func(NoMessages) {})
 	}, "work 1us")
-	if !strings.HasPrefix(got, "a stopped node leaves no goroutine: ") {
+	if !strings.HasPrefix(got, "a stopped node leaves no goroutine") {
 		t.Error(got)
 	}
 }

@@ -291,8 +291,9 @@ func TestStockChecksOfGoroutines(t *testing.T) {
 		{"stops", stopping(func(p *puppet) { time.Sleep(time.Second); p.note("stops") }), "do every n=1 on c; kill c", "a stops; b stops; c stops"},
 	})
 	got := playPuppets(stopping(func(*puppet) {}), "do x on b")
-	if want := "a stopped node leaves no goroutine: b has been stopped, but goroutines are left"; !strings.HasPrefix(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	key, text, _ := strings.Cut(got, ": ")
+	if !strings.HasPrefix(key, "a stopped node leaves no goroutine, in nodes.") || !strings.HasPrefix(text, "b has been stopped, but goroutines are left") {
+		t.Errorf("a leak on b fails with %q", got)
 	}
 }
 

@@ -53,15 +53,17 @@ type Experiment struct {
 	// A harness of nodes knows only these fields:
 	//   - Trail answers its sends, writes and syncs, the marks of steps, and the messages that steps meet. The kind of
 	//     such a point is the verb of what happens to the message.
-	//   - Sites answers Played.Deeds.
+	//   - Sites answers Played.Deeds and Played.Waiters.
 	//   - With Point, the crash of Step comes before that call of Machine, or with AfterWork when the node has
 	//     finished the work in which it makes the call.
 	//   - With Selective, the fault of Step meets only the messages with the names in Messages, or with OtherMessages
 	//     all others.
+	//   - With SyncAfter, all disks are synced once the nodes have made so many writes together.
 	//   - No goroutine is preempted in the functions in Unpreempted.
 	//   - A recovery that passes goes on until it has lasted for Until, and with Requests makes requests meanwhile.
 	Messages      []string `json:",omitempty"`
 	Unpreempted   []string `json:",omitempty"`
+	SyncAfter     int      `json:",omitempty"`
 	OtherMessages bool     `json:",omitempty"`
 	AfterWork     bool     `json:",omitempty"`
 	Requests      bool     `json:",omitempty"`
@@ -118,6 +120,14 @@ type Point struct {
 func (p Point) IsMessage() bool {
 	return (p.Kind == PointSend || p.Kind == "connect") && p.Name != "" && p.Err == ""
 }
+
+// IsOfDisk reports whether a point is a call that changes or syncs a disk.
+func (p Point) IsOfDisk() bool {
+	return p.Number > 0 && p.Kind != PointSend && p.Kind != PointSite && p.Kind != "connect"
+}
+
+// IsSync reports whether a point is a call that syncs a file or a disk.
+func (p Point) IsSync() bool { return p.Kind == "fsync" || p.Kind == "sync" }
 
 // The kinds of Point that are not named after a system call.
 const (

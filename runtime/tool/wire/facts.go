@@ -14,6 +14,8 @@ const (
 	ProgressCheck     = "every member makes progress"
 	AnsweredCheck     = "requests are answered"
 	ConvergedCheck    = "all replicas converge"
+	ReturnedCheck     = "every call returns"                 // its state is the operation
+	StoppedCheck      = "a stopped node leaves no goroutine" // its state is a function in which one waits
 )
 
 // AgreeCheck is the check that fails when nodes pass different values to Env.Agree.

@@ -95,6 +95,13 @@ type Deed struct {
 	Times       int // the number of tasks in which it was done
 }
 
+// A Waiter is the goroutines of a node that are blocked in the same calls.
+type Waiter struct {
+	Stack    []Frame
+	IsStuck  bool `json:",omitempty"` // one has waited there for half the time to recover
+	IsLeaked bool `json:",omitempty"` // the function of c.Stops has returned
+}
+
 // A DeedKind says what a Deed is.
 type DeedKind string
 

@@ -76,6 +76,10 @@ type Played struct {
 	Deeds            []Deed `json:",omitempty"` // of nodes, for an Experiment with Sites, in the order of their first instants
 	EndsWithRequests bool   `json:",omitempty"` // the recovery of nodes has given up while it still made requests
 
+	// Waiters are the blocked goroutines of nodes, for an Experiment with Sites. They are those at the stall with which
+	// the run fails, or else those before the nodes are stopped.
+	Waiters []Waiter `json:",omitempty"`
+
 	Journal *Journal `json:",omitempty"` // for a Request with Journal, if the failure is about values
 
 	DefaultFaults bool `json:",omitempty"` // the harness names none

@@ -106,6 +106,9 @@ func (o *Outcome) timelineForms() []string {
 	message := strings.TrimSuffix(o.Text[len(title):], "\n")
 	message = strings.TrimPrefix(message, o.Check+": ") // the text of a cluster repeats the check
 	forms := []string{o.Key, o.Key + ": " + message}
+	if o.Former != "" {
+		forms = append(forms, o.Former)
+	}
 	if o.Check != "" && o.Check != o.Key { // a cluster leaves the state out
 		forms = append(forms, o.Check+": "+message)
 	}

@@ -55,6 +55,9 @@ func (b *budget) start(ctx context.Context, isFailure bool) (context.Context, co
 	return b.runner.Until(ctx, b.least, isOver)
 }
 
+// isContested reports whether the current job takes its time from failures that wait.
+func (b *budget) isContested() bool { return !b.end.IsZero() && b.waiting.Load() > 0 }
+
 // limit returns a context that is canceled when the job has spent a portion of its budget from now on.
 func (b *budget) limit(ctx context.Context, p portion) (context.Context, context.CancelFunc) {
 	ctx, stop := b.runner.Limit(ctx, p.of(b.most))

@@ -3,6 +3,7 @@ package refine
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
@@ -46,7 +47,10 @@ func (r *Refiner) waysTo(key string) (ways []*cause.Cause, of map[*cause.Cause]*
 	return ways, of
 }
 
-// A backoff keeps the runs of a key from taking all the time, if they always have an old cause.
+// A runKind is the key of failing runs, and their place if no bug has that so far.
+type runKind struct{ key, place string }
+
+// A backoff keeps the runs of a kind from taking all the time, if they always have an old cause.
 type backoff struct{ fruitless, skip int }
 
 // mostSkipped bounds the runs that are left out between two that are shrunk.
@@ -74,6 +78,16 @@ func (r *Refiner) isReported(o wire.Outcome) bool {
 		}
 	}
 	return false
+}
+
+// isNewKey reports whether no failure of the search has a key, and no known scenario may explain it.
+func (r *Refiner) isNewKey(key string) bool {
+	for _, f := range r.reported {
+		if f.HasKey(key) {
+			return false
+		}
+	}
+	return len(r.Known.Causes(key)) == 0
 }
 
 // examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
@@ -104,6 +118,9 @@ func (r *Refiner) examine(ctx, limited context.Context, j triage.Suspect) error 
 // settled, the job may have a shorter one in its place.
 func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *bug, settled bool, err error) {
 	run := *j
+	if err := r.studyPostponed(limited, run.Key); err != nil {
+		return nil, false, err
+	}
 	ways, of := r.waysTo(run.Key)
 	a := cause.Ascription{}
 	if len(ways) > 0 {
@@ -119,14 +136,18 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 		case a.Rest == nil:
 			return nil, false, err
 		}
+		if a.Leak != nil {
+			run.Outcome = a.Leak.Outcome
+		}
 		run.Parsed = repro.InputOf(a.Rest)
 		run.Input = run.Parsed.Data
 	}
-	if r.backoffs[run.Key] == nil {
-		r.backoffs[run.Key] = new(backoff)
+	kind := runKind{run.Key, a.Place}
+	if r.backoffs[kind] == nil {
+		r.backoffs[kind] = new(backoff)
 	}
 	onlyMessagesDiffer := r.Unminimized || len(ways) == 0
-	if j.Outage != "" || r.isReported(run.Outcome) && (onlyMessagesDiffer || !r.backoffs[run.Key].due()) {
+	if j.Outage != "" || r.isReported(run.Outcome) && (onlyMessagesDiffer || !r.backoffs[kind].due()) {
 		return nil, false, err
 	}
 	f, err := r.Establish(limited, r.runner, run)
@@ -140,6 +161,7 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
 	w := r.begin(ctx, f)
 	w.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return r.Unminimized || way.TakenBy(w.lab, a.Rest) })
+	w.leak = a.Leak
 	if len(a.Foreign) > 0 {
 		w.reaches = new(cause.Telling(a.Foreign))
 		f.Foreign = traitText(*w.reaches)
@@ -154,6 +176,9 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 // recall compares an earlier failure that still fails, so that another cause is reported under its name.
 // own is an input of this campaign.
 func (r *Refiner) recall(ctx, limited context.Context, old *folder.Failure, own []byte) error {
+	if err := r.studyPostponed(limited, old.Key); err != nil {
+		return err
+	}
 	ways, _ := r.waysTo(old.Key)
 	if len(ways) == 0 || len(old.Damaged) > 0 || r.reported[old.Name] != nil {
 		return nil
@@ -182,6 +207,8 @@ func (r *Refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 		return nil, false, err
 	case r.Unminimized, c == nil && w.reaches != nil: // it lacks the known causes, or its foreign code is evidence enough
 		return nil, true, r.report(limited, f)
+	case c == nil && r.isNewKey(f.Key): // it may be a reported bug, but no report would have its key
+		return nil, true, r.report(limited, f)
 	case c == nil:
 		return nil, false, nil
 	}
@@ -192,7 +219,7 @@ func (r *Refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	if !c.Known() && (lacksTime || r.isReported(f.Outcome())) { // a report would say nothing new, so the run is only counted
 		return nil, false, nil
 	}
-	delete(r.backoffs, f.Key)
+	maps.DeleteFunc(r.backoffs, func(kind runKind, _ *backoff) bool { return kind.key == f.Key })
 	r.bugs = append(r.bugs, &bug{failure: f, own: c})
 	diagnosing, stop := r.budget.limit(limited, forCause)
 	defer stop()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
@@ -55,6 +56,26 @@ func (r *Refiner) studyAgain(limited context.Context, f refinement) (*cause.Caus
 	return r.study(bounded, limited, f)
 }
 
+// studyPostponed finds the causes of the reported failures that have none yet, if they may explain a run with a key.
+func (r *Refiner) studyPostponed(limited context.Context, key string) error {
+	for {
+		i := slices.IndexFunc(r.unstudied, func(w refinement) bool { return cause.CheckOf(w.Key) == cause.CheckOf(key) })
+		if i < 0 {
+			return nil
+		}
+		w := r.unstudied[i]
+		r.unstudied = slices.Delete(r.unstudied, i, i+1)
+		c, err := r.studyAgain(limited, w)
+		if c != nil && err == nil {
+			r.bugs = append(r.bugs, &bug{failure: w.Failure, own: c})
+			err = r.update(w.Failure)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
 // stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
 func stateCause(f *folder.Failure, d *wire.Description) {
 	if f.Cause != nil && engine.Of(d).Servers {
@@ -67,7 +88,7 @@ func describe(c *cause.Cause) *folder.Cause {
 	if c == nil || !c.Known() {
 		return nil
 	}
-	d := &folder.Cause{Text: c.String()}
+	d := &folder.Cause{Text: c.String() + c.Places()}
 	for _, m := range c.Moves {
 		d.Moves = append(d.Moves, m.String())
 	}

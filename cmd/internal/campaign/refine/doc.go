@@ -13,7 +13,8 @@
 // Shrinking stops with the context, or after [Config.Shrink]. The time until five seconds after [Config.Time] is
 // divided equally among the failures that wait, but each gets a second of work, or five if it is a cluster's
 // (budget.go). While workers search on, the refiner's processes run for at most half as long as the workers' together,
-// which is a third of all. The time in which they are held back does not count against Config.Shrink.
+// which is a third of all. While failures of nodes wait for their part of that time, shrinking may use all of it, and a
+// cause for which none is left is sought when a later run needs it. The time in which they are held back does not count against Config.Shrink.
 //
 // # Causes
 //
@@ -21,7 +22,8 @@
 // further failing run is ascribed to an earlier failure or a known bug if it has the faults and operations of that
 // cause, and passes without them (bugs.go). Otherwise it is shrunk and compared again. It is then either a new failure,
 // or another way to reach the earlier failure, whose scenario it replaces if it is clearly better. As long as this
-// finds nothing new, up to 31 runs are skipped between two that are examined.
+// finds nothing new, up to 31 runs are skipped between two that are examined. The runs that lose a write or leave a
+// goroutine at a new place are counted apart, so the first of them is never skipped.
 //
 // The time for examining the runs of a known scenario is limited (share.go).
 //

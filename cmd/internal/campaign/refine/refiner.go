@@ -42,17 +42,18 @@ type Refiner struct {
 	share  *examiningShare               // nil without known scenarios
 	status atomic.Pointer[shrink.Status] // nil between jobs
 
-	bugs     []*bug
-	backoffs map[string]*backoff        // by key
-	reported map[string]*folder.Failure // by name
-	doubtful bool                       // the cause of some run has not been found
+	bugs      []*bug
+	unstudied []refinement // reported failures whose causes wait until a run needs them
+	backoffs  map[runKind]*backoff
+	reported  map[string]*folder.Failure // by name
+	doubtful  bool                       // the cause of some run has not been found
 
 	builtPlain bool // the test binary without instrumentation
 }
 
 // New returns a refiner for the failures that t records. The caller must close it.
 func New(t *triage.Triage, c Config) *Refiner {
-	r := &Refiner{Triage: t, Config: c, backoffs: map[string]*backoff{}, reported: map[string]*folder.Failure{}}
+	r := &Refiner{Triage: t, Config: c, backoffs: map[runKind]*backoff{}, reported: map[string]*folder.Failure{}}
 	if t.GoesOn {
 		r.pace = process.NewPace(c.Workers, c.Searched)
 	}
@@ -90,7 +91,7 @@ func (r *Refiner) Start() {
 // Do does one job: it shrinks the first failure of a key, or compares an earlier failure or a further failing run with
 // the bugs that it has seen. Only one call may be in progress.
 func (r *Refiner) Do(ctx context.Context, j triage.Suspect) (err error) {
-	limited, stop := r.budget.start(ctx, j.Failure != nil)
+	limited, stop := r.budget.start(ctx, j.Failure != nil || j.IsNovel && r.isNewKey(j.Key))
 	defer stop()
 	defer r.status.Store(nil)
 	reported, before := len(r.reported), r.share.besideSearch()

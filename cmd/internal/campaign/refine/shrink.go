@@ -39,6 +39,7 @@ type refinement struct {
 	lab     *lab.Lab
 	avoid   []*cause.Cause  // the causes that shrinking must not lead to
 	reaches *trait.Sighting // the code that shrinking must not lose, or nil
+	leak    *cause.Leak     // the goroutine that it must not lose, or nil
 }
 
 func (r *Refiner) begin(ctx context.Context, f *folder.Failure) refinement {
@@ -66,13 +67,15 @@ func (r *Refiner) first(ctx, limited context.Context, f *folder.Failure) error {
 		err = r.Write(f)
 	}
 	r.Events <- Minimized{f.Clone()}
-	if err == nil && c == nil && r.Apart && r.studies(f) { // the report has not waited, but later runs need the cause
-		if c, err = r.studyAgain(limited, w); c != nil {
-			err = r.update(f)
-		}
-	}
-	if c != nil && r.Apart {
+	switch {
+	case !r.Apart:
+	case c != nil:
 		r.bugs = append(r.bugs, &bug{failure: f, own: c})
+	case err == nil && r.studies(f): // the report has not waited, but later runs need the cause
+		r.unstudied = append(r.unstudied, w)
+		if !r.budget.isContested() {
+			err = r.studyPostponed(limited, f.Key)
+		}
 	}
 	return err
 }
@@ -130,9 +133,10 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	return r.study(bounded, bounded, w)
 }
 
-// forShrinking returns the portion of the budget that is for shrinking. The rest is for the cause.
+// forShrinking returns the portion of the budget that is for shrinking. The rest is for the cause. A report of nodes can
+// do without that, so it comes last if time is short.
 func (r *Refiner) forShrinking(f *folder.Failure) portion {
-	if r.HasCause(f) {
+	if r.HasCause(f) && (r.Kind.Servers || !r.budget.isContested()) {
 		return whole - forCause
 	}
 	return whole
@@ -198,6 +202,9 @@ func (r *Refiner) dropUntaken(ctx context.Context, f refinement) error {
 func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
 	if slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.TakenBy(f.lab, s) }) {
 		return false, nil
+	}
+	if f.leak != nil {
+		return f.leak.IsIn(f.lab, s), nil
 	}
 	if f.reaches == nil {
 		return true, nil

@@ -21,6 +21,13 @@ type Ascription struct {
 	// The other fields are set if the run has none of the causes.
 	Rest    *scenario.Scenario // a scenario that still fails; unless Foreign is set, it lacks the moves of the causes
 	Foreign []trait.Sighting   // the run needs the moves of an accepted cause, which never reaches this code
+
+	// Place is where the failure of Rest loses a write or leaves a goroutine, if none of the causes does so there.
+	Place string
+
+	// Leak is set if the run leaks goroutines of the causes, and another one. Rest still leaks that one, and may have
+	// another key than the run.
+	Leak *Leak
 }
 
 // Ascribe finds which of the causes explains an input that fails with key. [Cause.Detail] must have been
@@ -38,5 +45,5 @@ func Ascribe(ctx, spare context.Context, h repro.Harness, causes []*Cause, input
 
 // specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
 func (c *Cause) specificity() int {
-	return len(c.Moves) + len(c.Settings) + 2*ordered.Count(c.Moves, func(m Move) bool { return m.When != nil })
+	return len(c.Moves) + len(c.Settings) + len(c.waits) + 2*ordered.Count(c.Moves, func(m Move) bool { return m.When != nil })
 }

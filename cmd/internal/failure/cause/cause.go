@@ -31,6 +31,10 @@ type Cause struct {
 	failing []*run
 	passing []trait.Run
 
+	// The places in the code that the failure needs.
+	loss  *loss  // nil if it needs no lost write, or if that is not known
+	waits []wait // of its leaked or stuck goroutines
+
 	same  func(wire.Outcome) bool // reports whether a run has the failure
 	seeds int                     // the number of runs for each rate
 	usual map[trait.Trait]bool    // the traits of the runs above; nil until [Cause.Accept]
@@ -79,7 +83,10 @@ func (c *Cause) Detail(l *lab.Lab) error { return methodFor(c.Scenario).detail(l
 
 // Same reports whether there is evidence that a failure a and a later failure b are one bug, by the rules in the
 // package's documentation. [Cause.Detail] must have been called for both.
-func Same(a, b *Cause) bool { return a.Concerns(b.Key) && methodFor(a.Scenario).same(a, b) }
+func Same(a, b *Cause) bool {
+	loseOtherWrites := a.loss != nil && b.loss != nil && !a.loss.isLike(b.loss)
+	return a.Concerns(b.Key) && !loseOtherWrites && methodFor(a.Scenario).same(a, b)
+}
 
 // TakenBy reports whether a scenario that fails does so in the way of c.
 func (c *Cause) TakenBy(l *lab.Lab, s *scenario.Scenario) bool { return methodFor(s).takes(l, c, s) }
@@ -133,11 +140,44 @@ func (c *Cause) String() string {
 	return text
 }
 
+// Places returns the places in the system under test that a failure of nodes needs, as words that follow those of
+// [Cause.String]. They are no part of these, because scenarios store a cause, and places change with the code.
+func (c *Cause) Places() string {
+	if engine.OfScenario(c.Scenario).Servers { // their diagnosis has the places
+		return ""
+	}
+	var text string
+	if c.loss != nil && c.loss.place.isInSystem() {
+		text = "; the lost write is made in " + c.loss.place.String()
+	}
+	var waits []string
+	for _, w := range c.waits {
+		if w.place.isInSystem() {
+			waits = ordered.Add(waits, w.place.String())
+		}
+	}
+	if len(waits) > 0 {
+		text += "; goroutines wait in " + strings.Join(waits, " and in ")
+	}
+	return text
+}
+
 // awaySuffix ends the key of a stall of nodes that comes while some of them stay away.
 const awaySuffix = ", with nodes away"
 
 // CheckOf returns a key without what says nothing about the bug. Only failures with the same result can be one bug.
-func CheckOf(key string) string { return strings.TrimSuffix(key, awaySuffix) }
+func CheckOf(key string) string {
+	// One leak may leave goroutines in several functions, and several operations may be stuck at one place.
+	if check, _, _ := strings.Cut(key, ", "); check == wire.StoppedCheck || check == wire.ReturnedCheck {
+		return check
+	}
+	return strings.TrimSuffix(key, awaySuffix)
+}
 
 // Concerns reports whether a failure with a key can have the cause c.
-func (c *Cause) Concerns(key string) bool { return CheckOf(key) == CheckOf(c.Key) }
+func (c *Cause) Concerns(key string) bool {
+	if engine.OfScenario(c.Scenario).Servers { // the user may have named a check like one of nodes
+		return hasSameState(key, c.Key)
+	}
+	return CheckOf(key) == CheckOf(c.Key)
+}

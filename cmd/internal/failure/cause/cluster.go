@@ -181,8 +181,11 @@ const (
 	leastRuns   = 3 // with fewer of either kind, no trait counts as rare
 )
 
-// detail finds how soon after its state each move has to come, and the rare traits.
-func (ofClusters) detail(l *lab.Lab, c *Cause) error {
+// detail finds how soon after its state each move has to come, the rare traits, and the places.
+func (method ofClusters) detail(l *lab.Lab, c *Cause) error {
+	if !c.Known() || c.hasMove(scenario.PowerCut) {
+		c.loss = method.lossOf(l, c.Scenario)
+	}
 	for i := range c.Moves {
 		c.narrow(l, &c.Moves[i])
 	}
@@ -205,7 +208,8 @@ func (ofClusters) detail(l *lab.Lab, c *Cause) error {
 		}
 	}
 	c.Traits = c.rare(c.passing)
-	return nil
+	c.waits = stuckWaits(c.failing)
+	return l.Err()
 }
 
 // lateBy lists the times by which narrow makes a move late.

@@ -22,9 +22,13 @@ func (ofClusters) ascribe(_, _ context.Context, _ repro.Harness, l *lab.Lab, cau
 		if r == nil {
 			return Ascription{}, err
 		}
-		c := ordered.Find(causes, func(c *Cause) bool { return c.fits(r) })
+		lost := lostBy(l, causes, r.scenario)
+		if c := ordered.Find(lost, func(c *Cause) bool { return c.loss.isHabit && !c.unlike(r) }); c != nil {
+			return Ascription{Cause: c}, nil
+		}
+		c := ordered.Find(causes, func(c *Cause) bool { return (c.loss == nil || slices.Contains(lost, c)) && c.fits(r) })
 		if c == nil {
-			return Ascription{Rest: r.scenario}, nil
+			return Ascription{Rest: r.scenario}, l.Err()
 		}
 		if len(c.Moves) == 0 {
 			return c.claim(l, causes, r, edit.Faultless(r.scenario))
@@ -55,20 +59,27 @@ func (c *Cause) claim(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenar
 	return Ascription{Cause: c}, nil
 }
 
-// fits reports whether a run makes the moves of c at their states, and has its settings and most of
-// its rare traits. A census that has changed the run so that it passes says nothing on traits.
+// fits reports whether a run makes the moves of c at their states, and has its settings, its waits and most of
+// its rare traits. A census that has changed the run so that it passes says nothing on waits and traits.
 func (c *Cause) fits(r *run) bool {
 	return c.general() && !c.unlike(r) && hasSettings(r.scenario, c.Settings) && c.madeIn(r) &&
-		(len(c.Traits) == 0 || r.outcome.Ending == wire.OK || most(c.Traits, r.has))
+		(r.outcome.Ending == wire.OK || c.isStuckIn(r) && (len(c.Traits) == 0 || most(c.Traits, r.has)))
 }
 
 func (c *Cause) madeIn(r *run) bool {
 	return inOrder(c.Moves, len(r.actions), func(m Move, i int) bool { return r.mayMake(m, r.actions[i]) })
 }
 
-// takes reports whether the steps of s wait for the states of c, and make its moves there. No scenario does if c has no
-// states.
-func (ofClusters) takes(_ *lab.Lab, c *Cause, s *scenario.Scenario) bool {
+// takes reports whether s needs the lost write of c, or hangs where c does. For other causes it reports whether the steps
+// of s wait for the states of c, and make its moves there. No scenario does if c has no states.
+func (ofClusters) takes(l *lab.Lab, c *Cause, s *scenario.Scenario) bool {
+	if c.loss != nil {
+		return len(lostBy(l, []*Cause{c}, s)) > 0
+	}
+	if c.hangs() {
+		r, _ := census(l, s) // the lab keeps the error of a run, and a run without a scenario shows nothing
+		return r != nil && c.isStuckIn(r)
+	}
 	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil }) &&
 		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool { return m.namedBy(s.Steps[i]) })
 }

@@ -8,8 +8,14 @@ import (
 )
 
 func (ofClusters) same(a, b *Cause) bool {
+	if most(b.failing, a.unlike) || a.waitsElsewhere(b) {
+		return false
+	}
+	if a.isOneMissingSync(b) || a.isOneHang(b) {
+		return true
+	}
 	shared, disjoint := compareTraits(a, b)
-	if disjoint || len(b.Foreign(a)) > 0 || most(b.failing, a.unlike) {
+	if disjoint || len(b.Foreign(a)) > 0 {
 		return false
 	}
 	needSameMoves := a.makes(b) && b.makes(a) || a.names(b) || b.names(a)

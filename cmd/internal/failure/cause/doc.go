@@ -35,6 +35,23 @@
 // known cause if it has its check and message, makes its moves at its states, has most of its rare traits, and passes
 // without the most specific of those moves.
 //
+// # Places
+//
+// A failure may need a place in the code (place.go): where the write is made that a power cut has to lose, or where a
+// leaked or stuck goroutine waits. Failures with different places are two bugs. With the same place, the operations that
+// lead there do not count. Places are measured on today's code and never compared with stored ones, so a rename changes
+// nothing.
+//
+// The lost write is the last one that the failure needs: the run passes if that write and all before it survive
+// (loss.go). Its place is its innermost call outside test files. If runs show that a caller decides whether the write is
+// synced, the place reaches out to that caller (writes.go). A place that hardly ever syncs is the whole bug, whatever
+// else a failure needs. A cluster's run is ascribed to a lost write only if it passes when the writes of that place
+// survive (cluster_places.go).
+//
+// The waits of a leak are all goroutines of the stopped node, and a run that leaks any other has another bug. The waits
+// of another stall of nodes are the goroutines that have been blocked for half the time to recover, in calls that no
+// passing run ends with (nodes_waits.go). A cluster's are those that its timeline lists at the end.
+//
 // # Accepted causes
 //
 // A run that is ascribed to a known bug by mistake hides a new one. If the known bug needs no move at a
@@ -81,6 +98,9 @@
 //     moves may pass then, and is ascribed wrongly. That cause is found by a run that lacks the moves.
 //   - "At other times" is later. A step counts as bound to its state if it has to come before another
 //     fault ends, and not if its state lasts for seconds.
+//   - Two callers of one function that writes are one place, unless one usually syncs and some caller seldom does. Two
+//     callers of one function that waits are always one place.
+//   - One mistake that leaks a further goroutine in some runs counts twice.
 //   - Steps that can stand in for each other are needless one by one. Those with one verb and one state are
 //     removed together; with others their scenario has no known needs.
 package cause

@@ -42,6 +42,9 @@ func (d deed) within(state string, window time.Duration) bool {
 // logs.
 type bug func(s *scenario.Scenario, deeds []deed) (key, log string)
 
+// waitsAt takes the place of a line if the machine hangs. The positions of its goroutines follow.
+const waitsAt = "waits at "
+
 // anyDeed returns the bug of a single deed.
 func anyDeed(key, log string, hits func(deed) bool) bug {
 	return func(_ *scenario.Scenario, deeds []deed) (string, string) {
@@ -102,7 +105,13 @@ func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, erro
 	for _, b := range m.bugs {
 		if key, log := b(s, deeds); key != "" {
 			o.Key, o.Text, _ = strings.Cut(key, ": ")
-			if o.Ending = wire.Violated; log != "" {
+			o.Ending = wire.Violated
+			if positions, hangs := strings.CutPrefix(log, waitsAt); hangs {
+				o.Facts = &wire.Facts{Stalled: true, Chained: true}
+				for pos := range strings.FieldsSeq(positions) {
+					p.Records = append(p.Records, wire.Record{At: now + time.Second, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos})
+				}
+			} else if log != "" {
 				p.Records = append(p.Records, wire.Record{At: now + time.Millisecond, Kind: wire.Logged, Machine: "a", Name: log, Text: log})
 			}
 			break

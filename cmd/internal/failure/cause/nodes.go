@@ -82,6 +82,8 @@ func (ofNodes) of(l *lab.Lab, s *scenario.Scenario, key string, _ int) (*Cause, 
 		}
 	}
 	c.findPlaces(l)
+	c.findWaits(sample.usualWaits)
+	c.forgetWays()
 	c.NoFault = len(c.faults()) == 0
 	return c, l.Err()
 }
@@ -90,10 +92,35 @@ func phasesOf(o wire.Outcome) trait.Phases {
 	return trait.Phases{FirstStep: -1, LastStep: -1, Stalls: stalls(o)}
 }
 
-// namesItsPlace reports whether the key has the code at fault, as that of a panic, a deadlock or a hang does.
+// namesItsPlace reports whether the key has the code at fault, as that of a panic, a deadlock, a hang or a leak does.
 func (c *Cause) namesItsPlace() bool {
-	return slices.ContainsFunc([]string{string(wire.Panic) + " ", wire.NodeDeadlockCheck, wire.NodeHangCheck}, func(begin string) bool {
+	return slices.ContainsFunc([]string{string(wire.Panic) + " ", wire.NodeDeadlockCheck, wire.NodeHangCheck, wire.StoppedCheck}, func(begin string) bool {
 		return strings.HasPrefix(c.Key, begin)
+	})
+}
+
+// isPlaced reports whether c has a place in the code. Many operations may lead there, so they do not count.
+func (c *Cause) isPlaced() bool { return c.namesItsPlace() || c.loss != nil || len(c.waits) > 0 }
+
+// isOnlyItsPlace reports whether the place of c is the bug, whatever leads there: writes that are hardly ever synced,
+// or goroutines that are leaked without any fault.
+func (c *Cause) isOnlyItsPlace() bool {
+	return c.loss != nil && c.loss.isHabit || c.leaks() && len(c.faults()) == 0
+}
+
+// forgetWays removes the rare traits in the callers of the places of c, which differ from operation to operation. So do
+// the traits of its waits, which are whole stacks.
+func (c *Cause) forgetWays() {
+	var way []wire.Frame
+	if c.loss != nil {
+		way = c.loss.place.callersIn(c.loss.stack)
+	}
+	for _, w := range c.waits {
+		way = append(way, w.place.callersIn(w.stack)...)
+	}
+	way = trait.Shorten(way)
+	c.Traits = slices.DeleteFunc(c.Traits, func(t trait.Shared) bool {
+		return t.IsIn(way) || t.Kind == trait.Wait && len(c.waits) > 0
 	})
 }
 
@@ -108,7 +135,7 @@ func (c *Cause) hasMove(v scenario.Verb) bool {
 
 // telling returns the moves that tell c from other causes.
 func (c *Cause) telling() []Move {
-	if c.namesItsPlace() { // many operations lead to the same code
+	if c.isPlaced() {
 		return c.faults()
 	}
 	return c.Moves

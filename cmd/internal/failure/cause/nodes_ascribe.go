@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -42,16 +44,46 @@ func (r *run) mayPreempt(m Move) []string {
 	return nil
 }
 
-// fitsNodes reports whether a run of nodes has the message of c, makes its moves, and has nearly all of its rare
-// traits.
-func (c *Cause) fitsNodes(r *run) bool {
+// fitsNodes reports whether a run of nodes has the message of c, needs its places, makes its moves, and has nearly
+// all of its rare traits.
+func (c *Cause) fitsNodes(l *lab.Lab, r *run) bool {
 	lacksMove := slices.ContainsFunc(c.telling(), func(m Move) bool { return len(r.stepsFor(m)) == 0 && r.mayPreempt(m) == nil })
-	return c.Concerns(r.outcome.Key) && !lacksMove && c.sounds(r) && c.share(r.has) > mostTraits
+	hasItsWay := c.isOnlyItsPlace() || !lacksMove && c.share(r.has) > mostTraits
+	return c.Concerns(r.outcome.Key) && hasItsWay && c.sounds(r) && c.hasPlacesOf(l, r)
+}
+
+// hasPlacesOf reports whether the failure of a run of nodes needs the places of c.
+func (c *Cause) hasPlacesOf(l *lab.Lab, r *run) bool {
+	return c.waitsIn(r) && (c.loss == nil || c.loss.includes(r.lostWrite(l)))
+}
+
+// lostWrite returns the write that a run of nodes has to lose, or nil.
+func (r *run) lostWrite(l *lab.Lab) *write {
+	if !r.isSought {
+		r.lost, _ = neededWrite(l, r.scenario, ofNodes{})
+		r.isSought = true
+	}
+	return r.lost
+}
+
+// otherPlace returns where a run of nodes loses a write or leaves goroutines, if none of the causes has its places.
+func (r *run) otherPlace(l *lab.Lab, causes []*Cause) string {
+	if slices.ContainsFunc(causes, func(c *Cause) bool { return c.hasPlacesOf(l, r) }) {
+		return ""
+	}
+	if r.lost != nil {
+		return placeOf(r.lost.stack).String()
+	}
+	places := ordered.Map(waitsOf(r.outcome, nil), func(w wait) string { return w.place.String() })
+	return strings.Join(slices.Compact(slices.Sorted(slices.Values(places))), ", ")
 }
 
 // failsWithout returns a variant of a run that lacks something that c needs, and still fails. It returns nil if there
 // is none. A long run makes the moves of a cause and has its traits by chance, so only this shows that it needs them.
 func (c *Cause) failsWithout(l *lab.Lab, r *run) *lab.Variant {
+	if c.isOnlyItsPlace() {
+		return nil
+	}
 	var all []lab.Variant
 	for _, m := range c.telling() {
 		all = append(all, r.variant(edit.Without(r.scenario, r.stepsFor(m)...), r.mayPreempt(m)...))
@@ -86,7 +118,7 @@ func (c *Cause) alone(r *run) lab.Variant {
 	}
 	return r.variant(edit.WithoutFunc(s, func(i int, step scenario.Step) bool {
 		_, isMove := nodeMove(step)
-		leadsThere := step.Verb == scenario.Do && c.namesItsPlace()
+		leadsThere := step.Verb == scenario.Do && c.isPlaced()
 		return isMove && !leadsThere && !slices.Contains(own, i)
 	}))
 }
@@ -101,7 +133,7 @@ func (c *Cause) allowEdges(r trait.Run) {
 // isForeign reports whether a run takes an edge that no run with the cause c has taken. Most runs of a large library
 // do, so it counts only if c has neither many traits nor a place to be known by.
 func (c *Cause) isForeign(r *run) bool {
-	if !c.hasFewTraits() || c.namesItsPlace() {
+	if !c.hasFewTraits() || c.namesItsPlace() || c.loss != nil && c.loss.lacksSync {
 		return false
 	}
 	for t := range r.Traits {
@@ -122,7 +154,7 @@ const (
 // takes runs the scenario a few times, to see whether it needs the moves of c.
 func (ofNodes) takes(l *lab.Lab, c *Cause, s *scenario.Scenario) bool {
 	r := record(l, lab.Variant{Scenario: s}, c.needsTrail())
-	return r != nil && c.fitsNodes(r) && c.failsWithout(l, r) == nil
+	return r != nil && c.fitsNodes(l, r) && c.failsWithout(l, r) == nil && r.otherLeak([]*Cause{c}) == nil
 }
 
 func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error) {
@@ -130,15 +162,22 @@ func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, 
 	r := record(l, lab.Variant{Scenario: s}, withTrail)
 	var doubtful *run // what was left of the run before it was shrunk, or nil
 	isShrunk := false
+	all := slices.Clone(causes)
 	for r != nil {
 		if len(r.unpreempted) == 0 { // a scenario cannot say so
 			s = r.scenario
 		}
-		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fitsNodes(r) })
+		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fitsNodes(l, r) })
 		if i < 0 {
-			return Ascription{Rest: s}, l.Err()
+			return Ascription{Rest: s, Place: r.otherPlace(l, all)}, l.Err()
+		}
+		if leak := r.otherLeak(all); leak != nil {
+			return leak.isolate(ctx, h, s)
 		}
 		c := causes[i]
+		if c.isOnlyItsPlace() {
+			return Ascription{Cause: c}, nil
+		}
 		if rest := c.failsWithout(l, r); rest != nil {
 			causes = slices.Delete(causes, i, i+1)
 			r = record(l, *rest, withTrail)
@@ -167,7 +206,7 @@ func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, 
 				return Ascription{Cause: c}, nil
 			}
 		}
-		smaller, err := shrinkBriefly(budget, h, l, s)
+		smaller, err := shrinkBriefly(budget, h, l, s, nil)
 		if l.SetBudget(ctx); err != nil {
 			return Ascription{}, err
 		}
@@ -178,12 +217,12 @@ func (ofNodes) ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, 
 }
 
 // shrinkBriefly returns the shortest scenario with the failure of s that ascribingRuns runs find, or fewer if ctx ends.
-// It spends the budget of the lab.
-func shrinkBriefly(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario) (*scenario.Scenario, error) {
+// It spends the budget of the lab. Admits is that of [shrink.Goal].
+func shrinkBriefly(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario, admits func(*scenario.Scenario) bool) (*scenario.Scenario, error) {
 	limited, stop := context.WithCancel(ctx)
 	defer stop()
 	last := l.Runs + ascribingRuns
-	smaller, err := shrink.Nodes(limited, h, l, s.Clone(), shrink.Goal{Lanes: 1, Status: func(status shrink.Status) {
+	smaller, err := shrink.Nodes(limited, h, l, s.Clone(), shrink.Goal{Lanes: 1, Admits: admits, Status: func(status shrink.Status) {
 		if status.Runs >= last {
 			stop()
 		}

@@ -16,8 +16,12 @@ import (
 const mostTraits = 0.75
 
 func (ofNodes) same(a, b *Cause) bool {
-	if len(b.failing) == 0 || !a.sounds(b.failing[0]) {
+	if len(b.failing) == 0 || !a.sounds(b.failing[0]) || !a.mayWaitLike(b) {
 		return false
+	}
+	samePlace := a.loss != nil && b.loss != nil || len(a.waits) > 0 && len(b.waits) > 0
+	if samePlace && a.isOnlyItsPlace() && b.isOnlyItsPlace() {
+		return true
 	}
 	needSame := func(which func(Move) bool) bool { return a.needsLike(b, which) && b.needsLike(a, which) }
 	if !needSame(Move.hasPlace) {
@@ -38,8 +42,8 @@ func (ofNodes) same(a, b *Cause) bool {
 		return false
 	}
 	shareBranches := a.hasBranches() && b.hasBranches() && overlap > 0.5
-	isAskedByRecovery := a.onlyRecoveryAsks() || b.onlyRecoveryAsks()
-	return shareBranches || needSame(func(m Move) bool { return m.Verb != scenario.Do || !isAskedByRecovery })
+	operationsCount := !samePlace && !a.onlyRecoveryAsks() && !b.onlyRecoveryAsks()
+	return shareBranches || needSame(func(m Move) bool { return m.Verb != scenario.Do || operationsCount })
 }
 
 // needsLike reports whether c needs some of the moves of another cause, at the same places.
@@ -74,6 +78,9 @@ var quotingChecks = []string{
 // sounds reports whether the message of a failing run of nodes can be that of c. If little else is known of c, and all
 // of its own runs have the same words, it takes these very words.
 func (c *Cause) sounds(r *run) bool {
+	if c.leaks() { // the places say more than the message, which has only one of them
+		return true
+	}
 	if len(c.failing) == 0 || !c.failing[0].outcome.Facts.StallsLike(r.outcome.Facts) {
 		return false
 	}
@@ -82,7 +89,8 @@ func (c *Cause) sounds(r *run) bool {
 	if maps.Equal(first, words.Stems()) {
 		return true
 	}
-	isStrict := (c.hasFewTraits() || r.outcome.Ending == wire.Panic) && !slices.Contains(quotingChecks, r.outcome.Check)
+	isVague := c.hasFewTraits() && c.loss == nil && len(c.waits) == 0
+	isStrict := (isVague || r.outcome.Ending == wire.Panic) && !slices.Contains(quotingChecks, r.outcome.Check)
 	varies := slices.ContainsFunc(c.failing, func(own *run) bool { return !maps.Equal(own.words().Stems(), first) })
 	return (!isStrict || varies) && slices.ContainsFunc(c.failing, func(own *run) bool { return own.words().Like(words) })
 }

@@ -118,6 +118,7 @@ func (c *Cause) findLoss(l *lab.Lab, m *Move, steps []int) {
 		}
 	}
 	m.Verb = scenario.PowerCut
+	c.loss = lossOf(l, c.Scenario, ofNodes{})
 	if c.lostFile != "" {
 		m.Operation = "losing writes of " + c.lostFile
 	}

@@ -18,7 +18,8 @@ type Sample struct {
 	Failing, Passing []trait.Run // the first failing run is that of the scenario
 	Needed, Needless []int       // of the last MostNodeSteps steps that act
 
-	failing []*run
+	failing    []*run
+	usualWaits []wire.Waiter // those of the passing runs
 }
 
 // MostNodeSteps is [MostSteps] for nodes, whose runs are cheaper.
@@ -97,6 +98,7 @@ func SampleNodes(l *lab.Lab, s *scenario.Scenario) *Sample {
 	}
 	for _, p := range passing {
 		sample.Passing = append(sample.Passing, trait.OfDeeds(p, phases))
+		sample.usualWaits = append(sample.usualWaits, p.Waiters...)
 	}
 	return sample
 }

@@ -24,6 +24,10 @@ type run struct {
 	actions   []action // in order of time
 
 	unpreempted []string // of nodes: the functions in which no goroutine was preempted
+
+	// Of nodes: the write that the failure needs to lose, or nil. It is sought when it is first needed.
+	lost     *write
+	isSought bool
 }
 
 // An action is a step that has had an effect.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"regexp"
+	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -58,10 +59,13 @@ func Record(s *scenario.Scenario, p *wire.Played) { OfScenario(s).record(s, p) }
 var linePosition = regexp.MustCompile(` \(\S+\.go:[0-9]+\)$`)
 
 // Expectation returns what a scenario says of a failure with a key. For nodes it leaves out the line of a panic,
-// which moves with any edit above it.
+// which moves with any edit above it, and the function of a leak, which may be renamed.
 func Expectation(s *scenario.Scenario, key string) string {
 	if OfScenario(s).Servers {
 		return key
+	}
+	if strings.HasPrefix(key, wire.StoppedCheck) {
+		return wire.StoppedCheck
 	}
 	return linePosition.ReplaceAllString(key, "")
 }

@@ -86,7 +86,7 @@ func (q *inquiry) lostWrite(step int) *Cause {
 		}
 	}
 	changes := ordered.Filter(q.base.Trail, func(p wire.Point) bool {
-		return isOfDisk(p) && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
+		return p.IsOfDisk() && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
 	})
 	culprits, only := q.culprits(step, spared, dataBeforeRenames(unsynced(changes)))
 	if culprits == nil {
@@ -224,7 +224,7 @@ func syncAfter(trail []wire.Point, change wire.Point) (wire.Point, bool) {
 		if p.Machine != change.Machine || p.Goroutine != change.Goroutine || p.Number <= change.Number || p.Kind == "write" {
 			continue
 		}
-		return p, isSync(p) && (p.Kind == "sync" || p.Name == change.Name || change.Kind != "write" && p.Name == path.Dir(change.Name))
+		return p, p.IsSync() && (p.Kind == "sync" || p.Name == change.Name || change.Kind != "write" && p.Name == path.Dir(change.Name))
 	}
 	return wire.Point{}, false
 }
@@ -233,13 +233,6 @@ func onAny(marks []wire.Point, machine string) bool {
 	return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mark.Machine == machine })
 }
 
-// isOfDisk reports whether a point is a call that changes or syncs a disk.
-func isOfDisk(p wire.Point) bool {
-	return p.Number > 0 && !slices.Contains([]string{wire.PointSend, wire.PointSite, "connect"}, p.Kind)
-}
-
-func isSync(p wire.Point) bool { return p.Kind == "fsync" || p.Kind == "sync" }
-
 // unsynced returns the changes that a power cut may lose, the latest first. It leaves out the writes to a
 // file that is synced later.
 func unsynced(changes []wire.Point) (left []wire.Point) {
@@ -247,7 +240,7 @@ func unsynced(changes []wire.Point) (left []wire.Point) {
 	synced := map[file]bool{}
 	for _, p := range slices.Backward(changes) {
 		switch f := (file{p.Machine, p.Name}); {
-		case isSync(p):
+		case p.IsSync():
 			synced[f] = true
 		case p.Kind == "rename":
 			synced[f], synced[file{p.Machine, p.To}] = synced[file{p.Machine, p.To}], false

@@ -37,7 +37,7 @@ func (t trail) acted(step int) []wire.Point {
 
 // changesDisk reports whether the machine of some mark has changed or synced its disk until an instant.
 func (t trail) changesDisk(marks []wire.Point, until time.Duration) bool {
-	return slices.ContainsFunc(t.Trail, func(p wire.Point) bool { return isOfDisk(p) && p.At <= until && onAny(marks, p.Machine) })
+	return slices.ContainsFunc(t.Trail, func(p wire.Point) bool { return p.IsOfDisk() && p.At <= until && onAny(marks, p.Machine) })
 }
 
 // armed returns when a step has begun to wait for its cue.

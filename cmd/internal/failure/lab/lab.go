@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"math/rand/v2"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -144,6 +145,33 @@ func (l *Lab) One(v Variant) wire.Outcome { return append(l.Run(v), wire.Outcome
 // Census returns the outcome of a run of s that records its visits.
 func (l *Lab) Census(s *scenario.Scenario) wire.Outcome {
 	return l.One(Variant{Scenario: s, Census: true})
+}
+
+// RandomScenarios returns the scenarios of n random inputs of bytes, which are the same each time. It leaves out those
+// with whose settings the harness does not work, and makes no run.
+func (l *Lab) RandomScenarios(n int) (all []*scenario.Scenario) {
+	const size = 512
+	if l.err != nil {
+		return nil
+	}
+	random := rand.NewChaCha8([32]byte{})
+	requests := make([]wire.Request, n)
+	for i := range requests {
+		requests[i] = wire.Request{Input: make([]byte, size), Read: true}
+		random.Read(requests[i].Input)
+	}
+	for o, err := range l.runner.Ask(l.budget, slices.Values(requests)) {
+		var s *scenario.Scenario
+		if err == nil && o.Played != nil && o.Played.Scenario != "" {
+			if s, err = scenario.Parse([]byte(o.Played.Scenario)); err == nil {
+				all = append(all, s)
+			}
+		}
+		if l.err = err; err != nil {
+			return nil
+		}
+	}
+	return all
 }
 
 // Series returns the first n variants that a function makes.

@@ -149,6 +149,10 @@ func (t *transcript) Census(reports []wire.Record) (records []wire.Record, stack
 			if r = (wire.Record{At: r.At, Kind: kind, Machine: r.Name}); exited {
 				r.Name = "exit"
 			}
+		case wire.Remark:
+			if r.Name != wire.RemarkWaiters {
+				continue
+			}
 		case wire.Visited, wire.Changed, wire.Called, wire.Capped, wire.Acted, wire.Struck, wire.Injected:
 		case wire.Reached, wire.LastSite, wire.LastCall, wire.Interrupted, wire.Checking, wire.Checked:
 		default:

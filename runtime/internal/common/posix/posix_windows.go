@@ -17,5 +17,6 @@ func SetLimit(int, uint64) error           { return syscall.EWINDOWS }
 func CPU() time.Duration                   { return 0 }
 func Peak(*os.ProcessState) int64          { return 0 }
 func SpaceOf(string) (Space, error)        { return Space{}, syscall.EWINDOWS }
+func Sync()                                {}
 func Writable(string) bool                 { return false }
 func Stat(os.FileInfo) (int, int64, int64) { return -1, 0, 0 }

@@ -74,6 +74,9 @@ func SpaceOf(dir string) (Space, error) {
 	}, nil
 }
 
+// Sync writes the changes of all files to their disks.
+func Sync() { syscall.Sync() }
+
 // Writable reports whether this user can make files in a directory.
 func Writable(dir string) bool {
 	const writeAndSearch = 2 | 1

@@ -39,6 +39,7 @@ func (p *Process) Dir() string {
 func (p *Process) mount() string {
 	w := p.machine.w
 	var syncing string // the file of the latest sync
+	isOwnCall := func() bool { return p.isWorking() && !w.Trail.sync.isRunning }
 	dir, err := w.Scheduler.Mount(p.ID(), goroutines.DiskHooks{
 		Before: func(isSync bool, file string) {
 			call := course.Write
@@ -46,12 +47,16 @@ func (p *Process) mount() string {
 				call = course.Sync
 				syncing = file
 			}
-			if p.isWorking() {
+			if isOwnCall() {
 				p.survives(call, &File{name: file})
 			}
 		},
-		Wait:  func(d time.Duration) { p.awaitKernel(d, syncing) },
-		Fails: func() bool { return p.isWorking() && p.machine.suffers(course.FailDisk, "") != nil },
+		Wait: func(d time.Duration) {
+			if !w.Trail.sync.isRunning {
+				p.awaitKernel(d, syncing)
+			}
+		},
+		Fails: func() bool { return isOwnCall() && p.machine.suffers(course.FailDisk, "") != nil },
 	})
 	if err != nil {
 		p.Refuse("env.Dir: %v", err)

@@ -23,8 +23,8 @@
 //
 // A run goes on past a known failure (passed.go). Otherwise it ends where it fails, also in the middle of work
 // (halt.go): in an endless loop (hang.go), or at a deadlock of a node with goroutines (stuck.go) or without
-// (blocked.go). To explain a failure, a run can differ from its course (experiment.go), and record what the nodes do
-// (trail.go) and which message has led to which (history.go).
+// (blocked.go). To explain a failure, a run can differ from its course (experiment.go, spare.go), and record what the
+// nodes do (trail.go) and which message has led to which (history.go).
 //
 // The world has no locks, because one goroutine runs at a time. It keeps its memory between runs, so that an event
 // allocates only the copies of messages and records.

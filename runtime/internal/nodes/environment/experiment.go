@@ -105,4 +105,5 @@ func (w *World) Report(p *wire.Played) {
 	p.Trail = w.Trail.points
 	p.Stacks = w.Trail.stacks
 	p.Deeds = w.Trail.deeds
+	p.Waiters = w.Trail.waiters
 }

@@ -114,7 +114,7 @@ func (w *World) stopNodes() {
 		s := stall{check: checkTest, part: id, why: func() string { return "a cleanup of " + course.Name(id) + " has not returned" }}
 		isBusy := func() bool { return !hasReturned }
 		if stop != nil {
-			s = stall{check: checkStopped, part: id, why: func() string { return w.explainLeak(m) }}
+			s = stall{check: checkStopped, part: id, hasStopped: func() bool { return hasReturned }}
 			isBusy = func() bool { return w.Scheduler.Goroutines(id) > 0 }
 		}
 		for poll := 0; !w.over && !p.ended && isBusy() && !w.hasPassed(s.check, id); poll++ {
@@ -132,12 +132,13 @@ func (w *World) stopNodes() {
 
 const stopping = "the nodes were stopping"
 
-// explainLeak says where the goroutines of a stopped node are.
-func (w *World) explainLeak(m *machine) string {
+// explainLeak says where the goroutines of a stopped node are. The state is the function in which one has waited longest.
+func (w *World) explainLeak(m *machine) (state, text string) {
 	e, now := w.Scheduler.Examine(m.id, m.clock)
-	text := course.Name(m.id) + " has been stopped, but goroutines are left"
+	text = course.Name(m.id) + " has been stopped, but goroutines are left"
 	if blocked := e.Blocked(now); len(blocked) > 0 {
+		state = "in " + blocked[0].Calls[0].Short()
 		text += ": one waits " + blocked[0].Where() + " for " + blocked[0].Awaited
 	}
-	return text
+	return state, text
 }

@@ -23,6 +23,8 @@ type stall struct {
 	decision *decision // for checkDurable: the decision that the node lacks
 	err      error     // for a check of c.Finally: its error
 
+	hasStopped func() bool // for checkStopped: reports whether the function of c.Stops has returned
+
 	state string        // tells the failures of one check apart
 	why   func() string // if set, it returns the message
 }

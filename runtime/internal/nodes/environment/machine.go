@@ -169,8 +169,9 @@ func (m *machine) crash(c course.Crash) {
 	m.keepSigner()
 	m.crashes++
 	seed := hashing.Fold(m.w.seed, m.crashes<<8|uint64(m.id))
-	lost := m.disk.crash(c, seed)
-	losses := m.crashDirectory(c, seed)
+	onDisks := m.w.Trail.sync.spare(m.id, c)
+	lost := m.disk.crash(onDisks, seed)
+	losses := m.crashDirectory(onDisks, seed)
 	if ijon.Tracing() {
 		m.traceCrash(c, lost, losses)
 	}

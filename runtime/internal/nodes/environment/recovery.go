@@ -81,6 +81,9 @@ func (w *World) playRecovery() {
 			w.noteStarting()
 			w.noteQuorum()
 		}
+		if !w.over {
+			w.noteWaiters(w.honest(w.recovery.present), false)
+		}
 		w.stopNodes() // also without a quorum
 	}
 	w.noteWaitings()
@@ -275,14 +278,13 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 		return true
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.endWithoutVerdict("no run had decided or answered anything yet")
+	case s.check == checkStopped:
+		state, text := w.explainLeak(&w.machines[s.part])
+		w.fail(s.check, state, "%s, after %v without faults%s", text, waited.Round(time.Millisecond), w.butLiars())
 	case w.someAway():
 		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), waited.Round(time.Millisecond), w.away, w.advice(s))
 	default:
-		var liars string
-		if w.spec.Faulty != 0 {
-			liars = " but those of " + w.spec.Faulty.String()
-		}
-		w.fail(s.check, s.state, "%s, after %v without faults%s%s", w.explain(s), waited.Round(time.Millisecond), liars, w.advice(s))
+		w.fail(s.check, s.state, "%s, after %v without faults%s%s", w.explain(s), waited.Round(time.Millisecond), w.butLiars(), w.advice(s))
 	}
 	if !w.over {
 		w.recovery.passed = append(w.recovery.passed, checkPart{s.check, s.part})
@@ -291,10 +293,23 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	w.Facts.Stalled = true
 	w.Facts.Repeating = w.repeating()
 	w.Trail.endsWithRequests = s.needsDecision() || s.check == checkDurable
+	if s.check == checkStopped {
+		w.noteWaiters(course.Only(s.part), s.hasStopped())
+	} else {
+		w.noteWaiters(w.honest(w.recovery.present), false)
+	}
 	if w.violation != nil && w.Scheduler != nil && ijon.Tracing() {
 		w.traceWaits()
 	}
 	return true
+}
+
+// butLiars returns the words that follow "without faults" if some nodes are faulty.
+func (w *World) butLiars() string {
+	if w.spec.Faulty == 0 {
+		return ""
+	}
+	return " but those of " + w.spec.Faulty.String()
 }
 
 // repeating returns the kinds of message that have arrived in the last half of the time to recover.

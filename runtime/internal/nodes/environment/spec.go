@@ -95,14 +95,14 @@ const (
 	checkProgress  = wire.ProgressCheck
 	checkAnswered  = wire.AnsweredCheck
 	checkConverged = wire.ConvergedCheck
-	checkReturned  = "every call returns"
+	checkReturned  = wire.ReturnedCheck
 	checkStream    = "a stream delivers what was written"
 	checkHungUp    = "a close delivers what was written"
 	checkAccepted  = "a healthy node accepts requests"
 	checkInOrder   = "slots are decided in order and once"
 	checkProposed  = "only proposed values are decided"
 	checkQuiet     = "an idle cluster goes quiet"
-	checkStopped   = "a stopped node leaves no goroutine"
+	checkStopped   = wire.StoppedCheck
 	checkMild      = "nothing gives up after mild faults"
 	checkStorm     = "messages do not multiply"
 	checkStarts    = "every member starts again"

@@ -11,6 +11,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -28,6 +29,9 @@ type Trail struct {
 	deeds    []wire.Deed
 	byDeed   map[deedKey]int // an index into deeds; nil if the experiment wants none
 	counters []byte          // as the previous event has left them
+	waiters  []wire.Waiter
+
+	sync extraSync
 
 	crashIsDue       bool // the crash of the experiment follows the current task
 	endsWithRequests bool // the recovery has given up while it still made requests
@@ -44,7 +48,7 @@ const (
 )
 
 func (t *Trail) reset(x *wire.Experiment) {
-	*t = Trail{on: x.Trail || x.Point != 0}
+	*t = Trail{on: x.Trail || x.Point != 0 || x.SyncAfter != 0, sync: extraSync{after: x.SyncAfter}}
 	if x.Trail {
 		t.byCalls = map[[stackDepth]uintptr]int{}
 	}
@@ -59,15 +63,15 @@ func (t *Trail) callers() int {
 	var stack [stackDepth]uintptr
 	n := runtime.Callers(0, stack[:])
 	if t.byCalls[stack] == 0 {
-		var frames []wire.Frame
-		for _, f := range callsOf(stack[:n]) {
-			frames = append(frames, wire.Frame{Func: f.Func, Pos: f.Pos})
-		}
-		t.stacks = append(t.stacks, frames)
+		t.stacks = append(t.stacks, wireFrames(callsOf(stack[:n])))
 		t.ofName = append(t.ofName, slices.ContainsFunc(framesOf(stack[:n]), changesName))
 		t.byCalls[stack] = len(t.stacks)
 	}
 	return t.byCalls[stack]
+}
+
+func wireFrames(calls []crash.Frame) []wire.Frame {
+	return ordered.Map(calls, func(f crash.Frame) wire.Frame { return wire.Frame{Func: f.Func, Pos: f.Pos} })
 }
 
 // addPoint records a point of a node, if the experiment asks for that.
@@ -84,6 +88,9 @@ func (p *Process) passPoint(call course.Call, object any) {
 	w := p.machine.w
 	if !p.isWorking() {
 		return
+	}
+	if call == course.Write {
+		w.Trail.sync.beforeWrite(p)
 	}
 	w.Trail.numbers[p.ID()]++
 	point := wire.Point{Kind: call.String(), Number: w.Trail.numbers[p.ID()]}
@@ -200,11 +207,24 @@ func (w *World) noteWaitings() {
 		return
 	}
 	for _, x := range w.waitings() {
-		d := wire.Deed{Kind: wire.DeedWait}
+		d := wire.Deed{Kind: wire.DeedWait, Stack: wireFrames(x.Calls)}
 		for _, f := range x.Calls {
 			d.Name += f.Pos + " "
-			d.Stack = append(d.Stack, wire.Frame{Func: f.Func, Pos: f.Pos})
 		}
 		w.noteDeed(x.nodes.First(), d)
+	}
+}
+
+// noteWaiters records where the goroutines of some nodes wait now. Those of a node that has stopped are leaked.
+func (w *World) noteWaiters(nodes course.Set, hasStopped bool) {
+	if !w.Experiment.Sites || w.Scheduler == nil || w.halted {
+		return
+	}
+	w.Trail.waiters = nil
+	for id := range nodes.Each {
+		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
+		for _, b := range e.Blocked(now) {
+			w.Trail.waiters = append(w.Trail.waiters, wire.Waiter{Stack: wireFrames(b.Calls), IsStuck: b.Longest >= w.spec.Recovery/2, IsLeaked: hasStopped})
+		}
 	}
 }

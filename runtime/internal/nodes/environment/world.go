@@ -308,9 +308,18 @@ func (w *World) fail(check, state, format string, args ...any) {
 	if w.over {
 		return
 	}
-	if detail := fmt.Sprintf(format, args...); !w.passes(run.Failure{Check: check, State: state, Text: detail}) {
+	if detail := fmt.Sprintf(format, args...); !w.passes(FailureOf(check, state, detail)) {
 		w.failFatally(check, state, "%s", detail)
 	}
+}
+
+// FailureOf returns the failure of a check. Stored failures and patterns may know a leak by its check alone.
+func FailureOf(check, state, text string) run.Failure {
+	f := run.Failure{Check: check, State: state, Text: text}
+	if check == checkStopped && state != "" {
+		f.Former = check
+	}
+	return f
 }
 
 // failFatally is fail for a violation after which the run cannot go on, such as a deadlock.

@@ -139,7 +139,7 @@ func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 		o.Workloads = r.undecidedReport()
 	}
 	r.world.TraceViolation(v)
-	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
+	o.Failure = new(environment.FailureOf(v.Oracle, v.State, v.Detail))
 	if facts := r.world.Facts; facts.Stalled {
 		o.Failure.Facts = &facts
 	}
