@@ -100,7 +100,8 @@ func (e *Env[M]) Agree(name string, key, value any) { e.process.Agree(name, key,
 
 // Answer reports that a client gets the answer to a request. Slot is the place of a write in the log, or the latest
 // slot that a read has seen. The run fails if an answer with a later slot was given before the request was made.
-// A protocol that promises no such order passes 0 each time. Any node may answer, and the first response counts.
+// A protocol that promises no such order passes 0 each time, and then needs another check, such as [Cluster.Answers].
+// Any node may answer, and the first response counts.
 func (e *Env[M]) Answer(request, slot uint64) { e.process.Answer(request, slot) }
 
 // Wrote answers a request that has stored its ID under one key. Protocols without a single log use Wrote and
@@ -108,7 +109,7 @@ func (e *Env[M]) Answer(request, slot uint64) { e.process.Answer(request, slot) 
 func (e *Env[M]) Wrote(request uint64, key string) { e.process.Wrote(request, key) }
 
 // Read answers a request with the value of one key: the ID of a write, or 0 if there was none. The run fails if the
-// reads and writes of the key are not linearizable.
+// reads and writes of the key are not linearizable. A search in which no run has both is inconclusive.
 func (e *Env[M]) Read(request uint64, key string, value uint64) { e.process.Read(request, key, value) }
 
 // Reject reports that a client gets an error, such as "not the leader". The request may still take effect.

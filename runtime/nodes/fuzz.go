@@ -27,5 +27,6 @@ func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 		runner.HandOver(f, err)
 		worker.Refuse(f, err)
 	}
+	h.Calls = wire.ParseCalls(os.Getenv(wire.EnvCalls))
 	runner.Fuzz(f, environment.New(h))
 }

@@ -267,9 +267,10 @@ func TestRunsWithoutAVerdict(t *testing.T) {
 	for _, r := range []rule{
 		{"judged", (*puppets).Durable, "do decide on all", ""},
 		{"nothing", nil, "do send on a", "the checks had nothing to judge"},
-		{"durable", (*puppets).Durable, "do answer on a", "c.Durable had nothing to judge"},
+		{"durable", (*puppets).Durable, "do answer n=1 on a", "c.Durable had nothing to judge"},
 		{"excused", noQuorum, "do decide on a", "the recovery was not checked, because c.Quorum was false with all nodes present"},
 	} {
+		ijon.Begin(0) // as a worker does; another test may have evaluated an annotation
 		_, o, err := runPuppets(r.change, r.steps)
 		got := ""
 		if o.Workloads != nil && o.Workloads.Undecided == 1 {

@@ -9,9 +9,12 @@ import (
 )
 
 // A Stream is one end of a stream that the library provides, with checks. The peer has to read what was written, in
-// order and once. When the faults have ended it has to get all of it, and after a Close then EOF. An error other than
-// a timeout ends the checks of the stream. In a mild run it is a failure, unless this end has closed the
+// order and once. When the faults have ended it has to get all of it, and after a Close then EOF. After an error other
+// than a timeout, the rest need not arrive. In a mild run such an error is a failure, unless this end has closed the
 // stream, or has written data that the peer has refused by its Close; see [Env.GaveUp].
+//
+// A Write that fails may still send what it has not counted, or the beginning of that. Any other bytes are a failure,
+// and so are those if a later Write succeeds after a timeout.
 //
 // In any run, an EOF is a failure if it comes before the end of a closed stream, or if the peer has not sent it and
 // the session goes on. If the library reports a dead session as EOF, call [Env.GaveUp] when the session has ended.

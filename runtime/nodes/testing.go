@@ -28,6 +28,7 @@ import (
 // TempDir and ArtifactDir lie in [Env.Dir]. Setenv and Chdir are mistakes, because they would act on all nodes.
 func (e *Env[M]) T() testing.TB {
 	if e.t == nil {
+		e.process.UsesTest()
 		e.t = &nodeT{process: e.process, helpers: map[string]bool{}}
 	}
 	return e.t

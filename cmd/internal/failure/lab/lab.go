@@ -75,7 +75,10 @@ func (v Variant) text() []byte {
 		s.Forget()
 	}
 	s.ForgetRuns()
-	s.Expect, s.Check, s.Cause, s.Digest = "", "", "", 0
+	s.Cause, s.Digest = "", 0
+	if !s.OfNodes || s.Work > 0 { // otherwise the expected failure says whether a deadlock comes before other checks
+		s.Expect, s.Check = "", ""
+	}
 	return s.Format()
 }
 

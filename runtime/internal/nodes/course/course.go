@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Course is the complete input of a run. Playing the same course again gives the same run.
@@ -15,7 +16,33 @@ type Course struct {
 	Away     Set              // the nodes that stay cut off in the first phase of the recovery
 	Pace     Pace
 	Steps    []Step
+	Expects  Expectation
 }
+
+// An Expectation says what kind of failure the scenario of a course expects.
+type Expectation uint8
+
+// The values of an Expectation.
+const (
+	ExpectsNothing Expectation = iota
+	ExpectsDeadlock
+	ExpectsOther
+)
+
+// ExpectationOf returns that of a scenario.
+func ExpectationOf(s *scenario.Scenario) Expectation {
+	switch {
+	case s.Expect == "" && s.Check == "":
+		return ExpectsNothing
+	case s.Expects(wire.NodeDeadlockCheck):
+		return ExpectsDeadlock
+	}
+	return ExpectsOther
+}
+
+// DefersDeadlock reports whether a run looks for a deadlock only after its other checks. A scenario without the line
+// "work" may have been saved with the failure of such a check, and has to fail in that way again.
+func (e Expectation) DefersDeadlock(p Pace) bool { return e == ExpectsOther && !p.TakesTime() }
 
 // A Pace says how the work of nodes unfolds between the steps. In the zero Pace nodes work in no time, and get an event
 // only when all their goroutines are blocked. That is the meaning of a scenario without the lines "work" and "preempt".

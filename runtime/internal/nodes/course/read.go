@@ -31,6 +31,7 @@ type reader struct {
 func (v *Vocabulary) Read(s *scenario.Scenario, setup *Setup, table *states.Table) (*Course, *Plan, *scenario.Error) {
 	r := &reader{Vocabulary: v, setup: setup, states: table, names: Names(setup.Nodes), plan: &Plan{Steps: s.Steps}}
 	r.course = &Course{Seed: s.Seed, Settings: setup.Choices(), Away: r.nodes(s.Without), Pace: Pace{s.Work, s.Preempt, s.Everywhere}}
+	r.course.Expects = ExpectationOf(s)
 	if !setup.Tolerates(r.course.Away) {
 		names := "names"
 		if setup.Faulty != 0 {

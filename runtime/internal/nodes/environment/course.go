@@ -56,6 +56,7 @@ func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 		if !w.prepare(spec, err) {
 			return
 		}
+		w.Tally.subjects.expectsFailure = c.Expects != course.ExpectsNothing
 		if guide == nil { // only a replay records what each step achieves, so that a search does not pay for it
 			w.Ledger.open(c.Steps)
 			defer w.noteRequests()

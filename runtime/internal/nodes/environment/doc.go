@@ -16,8 +16,10 @@
 // Messages also carry the packets of connections (connections.go) and blocking calls (call.go).
 //
 // The checks are listed in spec.go. They judge what nodes decide (decisions.go, slots.go), their answers (requests.go,
-// registers.go), streams (flow.go, hangup.go), nodes that hear nothing (silence.go), quiet and stopped nodes (idle.go),
+// registers.go), streams (flow.go, leftovers.go, hangup.go), nodes that hear nothing (silence.go), quiet and stopped nodes (idle.go),
 // mild faults (mild.go), rejections without faults (health.go) and storms (storm.go).
+//
+// A run counts only if some check has had something to judge (subjects.go).
 //
 // Faulty nodes are not judged (faulty.go), and steps change what they send (lies.go, sign.go, known.go).
 //

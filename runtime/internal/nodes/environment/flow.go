@@ -31,10 +31,11 @@ type flow struct {
 	unread  []byte // what Write has counted
 	ahead   []byte // what was read, but no Write has counted yet
 	writing []byte // the argument of the Write that is in progress
-	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
+
+	leftovers leftovers // of the Writes that have failed since the last byte that was counted
 
 	timedOut   bool // a Write has
-	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
+	isDamaged  bool // a Write had an error other than a timeout, so later Writes may send any part of their bytes
 	isClosed   bool // by its writer
 	hasSentEOF bool // that Close has returned without an error
 	isLeft     bool // its writer has closed both directions
@@ -73,7 +74,7 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 		return s
 	}
 	w.AsksMild = true
-	w.Tally.noteCheck(checkStream, "")
+	w.Tally.InUse = ordered.Add(w.Tally.InUse, checkStream)
 	s.out = w.flow(key, p.ID(), peer)
 	s.in = s.out.back
 	if s.out.writer != nil { // nothing would say which stream of the peer belongs to which
@@ -121,7 +122,9 @@ func (f *flow) String() string {
 // Write calls w.Write, and notes what it has written.
 func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	f := s.out
+	s.p.machine.w.Tally.noteCheck(checkStream, "")
 	if f.isDamaged {
+		f.leftovers = append(f.leftovers, bytes.Clone(b))
 		return w.Write(b)
 	}
 	f.isRefused = f.isRefused || s.in.isLeft
@@ -135,7 +138,12 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 		return n, err
 	}
 	f.unread = append(f.unread, b[:n]...)
-	f.mayLeak = err != nil || f.mayLeak && n == 0
+	if n > 0 {
+		f.leftovers = nil
+	}
+	if err != nil {
+		f.leftovers = append(f.leftovers, bytes.Clone(b[n:]))
+	}
 	f.timedOut = f.timedOut || err != nil && s.isTimeout(err)
 	s.compare(f)
 	s.noteError(f, "write", err)
@@ -209,7 +217,7 @@ func (s StreamEnd) CloseWrite(c io.Closer) error {
 
 // mayHaveUnread reports whether the writer may have sent bytes that the reader has not read.
 func (f *flow) mayHaveUnread() bool {
-	return len(f.unread) > 0 || f.writing != nil || f.mayLeak || f.hasUncounted
+	return len(f.unread) > 0 || f.writing != nil || len(f.leftovers) > 0 || f.hasUncounted
 }
 
 func (s StreamEnd) endOutput(end func() error) error {
@@ -217,6 +225,7 @@ func (s StreamEnd) endOutput(end func() error) error {
 	if f.isClosed { // many libraries return an error then, which takes nothing back
 		return end()
 	}
+	s.p.machine.w.Tally.noteCheck(checkStream, "")
 	f.isBroken = f.isBroken || f.writing != nil // that Write may fail, or be cut short
 	f.isClosed = true
 	err := end()
@@ -310,9 +319,7 @@ func (s StreamEnd) compare(f *flow) {
 	want := f.unread
 	switch {
 	case len(want) > 0:
-	case f.isDamaged:
-		f.ahead = nil
-	case f.mayLeak:
+	case len(f.leftovers) > 0: // checkLeftovers judges these bytes
 		return
 	default:
 		want = f.writing
@@ -321,12 +328,7 @@ func (s StreamEnd) compare(f *flow) {
 		return
 	}
 	f.isLossy = true // in case the failure is known, since no later byte has its offset
-	const shown = 8
-	got := f.ahead[same:min(same+shown, len(f.ahead))]
-	state := "content"
-	if f.timedOut {
-		state = "content after a timeout"
-	}
+	got, state := firstBytes(f.ahead[same:]), f.contentState()
 	if f.writer == nil {
 		s.p.fail(checkStream, "unknown", "%v has data, but %s has not passed that key to env.Stream (give both ends the same key)", f, course.Name(f.from))
 		return
@@ -335,8 +337,19 @@ func (s StreamEnd) compare(f *flow) {
 		s.p.fail(checkStream, state, "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
 		return
 	}
-	s.p.fail(checkStream, state, "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
+	s.p.fail(checkStream, state, "%v has %x at offset %d, where %x was written", f, got, f.read+same, firstBytes(want[same:]))
 }
+
+// contentState returns the state of a failure for wrong bytes.
+func (f *flow) contentState() string {
+	if f.timedOut {
+		return "content after a timeout"
+	}
+	return "content"
+}
+
+// firstBytes returns the bytes that a failure shows.
+func firstBytes(b []byte) []byte { return ordered.Head(b, 8) }
 
 func commonPrefix(a, b []byte) (n int) {
 	if n = min(len(a), len(b)); bytes.Equal(a[:n], b[:n]) {

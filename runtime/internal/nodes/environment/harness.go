@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Describer calls the function that the user has passed to nodes.Fuzz, and returns the Spec that the function has
@@ -26,6 +27,7 @@ type Harness struct {
 	course.Vocabulary
 	Format   *sim.Format
 	Describe Describer
+	Calls    wire.Calls // empty in plain go test, where nobody has read the source
 
 	values  map[string][]string // the possible values of each setting, by its name
 	setFlag scenario.Choices    // the values that the user has given with the flag -set

@@ -161,7 +161,7 @@ func (w *World) noteStep(s *course.Step) {
 		a.Exited = a.Exited || w.machines[id].hasExited
 	}
 	fault := s.Needs(w.spec.Nodes)
-	nodesHaveWorked := w.Tally.Conclusive() // they have decided or answered something
+	nodesHaveWorked := w.Tally.hasOutcome() // they have decided or answered something
 	if fault != 0 && nodesHaveWorked {
 		a.Effects |= scenario.FollowedWork
 	}

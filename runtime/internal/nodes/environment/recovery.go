@@ -61,6 +61,7 @@ func (w *World) Settle() *sim.Violation {
 		w.playRecovery()
 	}
 	w.judgeOverflow()
+	w.checkLeftovers()
 	return w.violation
 }
 

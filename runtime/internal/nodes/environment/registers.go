@@ -42,6 +42,7 @@ func (p *Process) Wrote(id uint64, key string) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s: %q is written", w.requestName(id), key)
 	}
+	w.Tally.noteAccess(false, true)
 	if !w.clients.seeWrite(id, key) {
 		w.failUnwritten(r.access.key, id)
 	}
@@ -60,7 +61,7 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s: %q is %d", w.requestName(id), key, value)
 	}
-	w.Tally.noteCheck(checkLinear, "")
+	w.Tally.noteAccess(true, value != initialValue)
 	if r.access.isKnown() { // an earlier read has returned this request's ID, as if it were a write
 		w.failUnwritten(r.access.key, id)
 	}

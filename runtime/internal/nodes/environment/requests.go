@@ -159,7 +159,10 @@ func (p *Process) Answer(id, slot uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
 	}
-	w.Tally.noteCheck(checkFresh, "")
+	if slot > 0 || r.before.slot > 0 { // among answers that all have the slot 0, none can go back
+		w.Tally.subjects.hasSlot = true
+		w.Tally.noteCheck(checkFresh, "")
+	}
 	if slot < r.before.slot {
 		w.fail(checkFresh, "", "%s answers %s as of slot %d, but %s was answered as of slot %d before that request was made",
 			course.Name(p.ID()), w.requestName(id), slot, w.requestName(r.before.request), r.before.slot)

@@ -16,9 +16,10 @@ import (
 
 // This file says who waits for whom in nodes with goroutines. Package waits has the rules for a deadlock.
 
-// endsAtDeadlock reports whether a deadlock fails the run before its other checks do. A scenario without the line "work"
-// was saved with the failure of such a check.
-func (w *World) endsAtDeadlock() bool { return w.pace.TakesTime() }
+// endsAtDeadlock reports whether a deadlock fails the run before its other checks do.
+func (w *World) endsAtDeadlock() bool {
+	return w.course == nil || !w.course.Expects.DefersDeadlock(w.pace)
+}
 
 // checkCycles fails the run if goroutines have just begun to wait for each other's locks.
 func (w *World) checkCycles() {

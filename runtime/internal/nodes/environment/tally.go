@@ -33,6 +33,7 @@ type Tally struct {
 	Events   int               // steps that have begun
 	Faults   [course.Verbs]int // faults that have had an effect, by verb
 	Checks   []string          // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
+	InUse    []string          // the checks for which nodes have called their Env, even if those had nothing to judge
 	Hash     uint64            // a hash of which node has done what, and when
 
 	Occasions []Occasion
@@ -57,6 +58,8 @@ type Tally struct {
 	Breakdowns int // panics and hangs of faulty nodes
 
 	RecoveryHasAsked bool // the recovery has called an operation
+
+	subjects subjects
 }
 
 // An Arrival is the visit for which a trigger has waited.
@@ -84,8 +87,8 @@ const (
 // An OpTally counts the requests of an operation.
 type OpTally struct{ Called, Answered, Rejected int }
 
-// Conclusive reports whether the checks of the run have had anything to judge.
-func (t *Tally) Conclusive() bool { return t.hasResults() || t.Settled && t.NoVerdict == "" }
+// hasOutcome reports whether the nodes have had results so far, or a check of the recovery has held.
+func (t *Tally) hasOutcome() bool { return t.hasResults() || t.Settled && t.NoVerdict == "" }
 
 // hasResults reports whether the nodes have decided, answered or streamed anything.
 func (t *Tally) hasResults() bool {
@@ -139,8 +142,7 @@ func (w *World) Unjudged() string {
 	case !w.Tally.Conclusive() && w.Tally.Waived != "":
 		return "the checks had nothing to judge before they were waived: " + w.Tally.Waived + " (ijongo replay shows a run without faults)"
 	case !w.Tally.Conclusive():
-		return "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
-			"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"
+		return "the checks had nothing to judge (" + w.adviseSubject() + ")"
 	case w.Tally.NoVerdict != "":
 		return "the recovery was not checked, because " + w.Tally.NoVerdict + " (ijongo replay shows a run without faults)"
 	case w.spec.Durable && len(w.log.decisions) == 0:
@@ -160,6 +162,7 @@ func (t *Tally) reset(ops int) {
 		Idle:   t.Idle[:0],
 		Came:   t.Came[:0],
 		Checks: t.Checks[:0],
+		InUse:  t.InUse[:0],
 		Hash:   1,
 
 		Occasions: t.Occasions[:0],

@@ -2,7 +2,11 @@
 
 package environment
 
-import "github.com/ijongo/ijongo/runtime/tool/wire"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
 
 // This file says what the latest run is worth to a search: whether its nodes had work, and its checks something to judge.
 
@@ -39,5 +43,6 @@ func (w *World) HadSubject(check string) bool {
 	case checkConverged:
 		return w.Tally.Compared
 	}
-	return true
+	isAlways := slices.ContainsFunc(w.spec.Always, func(c Check) bool { return c.Name == check })
+	return !isAlways || w.Tally.subjects.hasAlways
 }

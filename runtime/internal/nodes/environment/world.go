@@ -55,7 +55,7 @@ type World struct {
 	// after an earlier run has been conclusive. Until then, the harness is more likely unfinished than the library
 	// wrong.
 	Searching  bool
-	conclusive bool // the checks have had something to judge in at least one run
+	conclusive bool // at least one run has had an outcome
 
 	// IsKnown, if set, reports whether the user has accepted a failure. A run goes on past those; see passed.go.
 	IsKnown func(*run.Failure) bool
@@ -160,7 +160,8 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 	if w.mistake == nil {
 		w.mistake = w.spec.Late // set if the harness has declared something during the run
 	}
-	w.conclusive = w.conclusive || w.Tally.Conclusive()
+	w.conclusive = w.conclusive || w.Tally.hasOutcome()
+	w.weighSubjects()
 	if w.mistake != nil {
 		return nil, w.mistake
 	}
@@ -352,6 +353,7 @@ func (w *World) checkAlways() {
 		return
 	}
 	up := w.honestNodes()
+	w.Tally.subjects.hasAlways = w.Tally.subjects.hasAlways || len(up) > 0
 	for _, c := range w.spec.Always {
 		if err := c.on(up); err != nil {
 			w.fail(c.Name, "", "%v", err)

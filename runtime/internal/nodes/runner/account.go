@@ -133,6 +133,9 @@ func (r *Runner) countChecks(v *sim.Violation) {
 	for _, name := range r.world.Tally.Checks {
 		r.account.Check(name).Runs++
 	}
+	for _, name := range r.world.Tally.InUse {
+		r.account.Check(name)
+	}
 	for _, o := range r.world.Tally.Occasions {
 		check := r.account.Check(ijon.ViolationKey(o.Check, o.Op))
 		check.Occasional = true

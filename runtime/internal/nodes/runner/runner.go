@@ -122,7 +122,7 @@ func (r *Runner) notePassed(o *run.Outcome) {
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	r.countRun(v)
-	o.NoWork = !r.world.HasWorked() || v == nil && r.world.HasGivenUp()
+	o.NoWork = !r.world.HasWorked() || v == nil && (r.world.HasGivenUp() || r.world.Tally.AwaitsAnnotation())
 	if v == nil && r.world.Tally.NoVerdict == environment.MissedGoal {
 		// The run tells nothing. But that is the search's choice, and so no reason to doubt the runs that pass.
 		o.NoWork, o.Waived = true, true
