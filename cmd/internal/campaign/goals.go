@@ -69,7 +69,7 @@ func (s *search) countForGoals(o wire.Outcome) {
 	case o.Ending == wire.OK && o.Touched == nil: // a scenario that the harness has refused
 		return
 	case o.Ending == wire.OK:
-		end.Class = o.Touched.Class
+		end.Class, end.Chronicle = o.Touched.Class, o.Touched.Chronicle
 	case s.triage.Class(&o) != "":
 		end.Class, end.Known = verdict.Known, []string{o.Key}
 	}

@@ -333,6 +333,8 @@ type Touched struct {
 
 	Visited []ijon.ID     `json:",omitempty"` // the annotations that have left a value or a record
 	Class   verdict.Class `json:",omitempty"` // how the run counts for a goal, unless it has failed
+
+	Chronicle *Chronicle `json:",omitempty"` // of nodes or a cluster with goals
 }
 
 // A Reach is the value that a run reached in a max slot.

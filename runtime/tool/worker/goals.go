@@ -30,6 +30,10 @@ func watchBins(r *runner, config wire.Config) {
 	if r.shared != nil && r.executor == nil && slices.ContainsFunc(ijon.Items(), hasGoal) {
 		listeners = append(listeners, r.shared.NoteBin)
 	}
+	asksNothing := config.Mode == wire.Search && config.Goal == "" && len(funnel.Places()) == 0
+	if r.nodes != nil && funnel.HasGoals() && !asksNothing {
+		listeners = append(listeners, r.nodes.KeepChronicles())
+	}
 	if listeners != nil {
 		ijon.Run{}.OnBin(func(bin uint32) {
 			for _, note := range listeners {

@@ -91,7 +91,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	}
 	if s.run.request.Touch {
 		o.Touched = s.feedback.Touched()
-		o.Touched.Class = classForGoals(o, &s.run.outcome)
+		o.Touched.Class, o.Touched.Chronicle = classForGoals(o, &s.run.outcome), s.run.outcome.Chronicle
 	}
 	if s.gains != nil {
 		s.gains.noteRecords(&s.feedback)

@@ -30,6 +30,8 @@ type Nodes interface {
 	SetExperiment(x *wire.Experiment)
 	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
 	SetPatience(map[int]time.Duration)
+	// KeepChronicles gives each further outcome a Chronicle. The result has to be called at the first hit of each bin.
+	KeepChronicles() (noteBin func(bin uint32))
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 

@@ -249,6 +249,7 @@ func (w *World) wait(d time.Duration) {
 		passed := w.pass(limit)
 		d -= passed
 		n.clock += passed
+		w.Tally.chronicler.pass(passed)
 		w.passSeries(passed)
 		w.passMildness(passed)
 		w.passHealth(passed)

@@ -53,6 +53,7 @@ func (w *World) awaitQuiet() bool {
 			}
 		}
 		w.recovery.traffic = c
+		w.Tally.chronicler.noteOnly(checkQuiet)
 		w.waitLong(q.Period)
 		busiest := 0
 		for id, sent := range c.sent {
@@ -90,6 +91,7 @@ func (w *World) waitLong(d time.Duration) {
 // the node's test, and waits for both. With c.Stops it also waits until the node's goroutines have ended.
 func (w *World) stopNodes() {
 	stop := w.spec.Stop
+	w.Tally.chronicler.noteStopping()
 	w.started = w.started && stop != nil // other harnesses do not expect c.Always to miss a node
 	for id := range w.machines {
 		m := &w.machines[id]
@@ -125,6 +127,7 @@ func (w *World) stopNodes() {
 		}
 		w.Tally.Settled = w.Tally.Settled || stop != nil
 	}
+	w.Tally.chronicler.noteOnly(checkStopped)
 	if w.Tally.Waived == stopping {
 		w.Tally.Waived = ""
 	}

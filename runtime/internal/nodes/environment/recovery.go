@@ -145,6 +145,7 @@ func (w *World) awaitChecks(demands *Demands) bool {
 	for range 2 {
 		r.firstNewSlot = w.log.end
 		r.oldDecisions = len(w.log.decisions)
+		w.Tally.chronicler.noteWork()
 		if !w.awaitWork() {
 			return false
 		}
@@ -226,6 +227,7 @@ func (w *World) awaitFinalState() bool {
 	held := 0 // the number of polls in a row at which the checks have held
 	for poll := 0; !w.over; poll++ {
 		w.awaitSleepers()
+		w.Tally.chronicler.noteFinalState()
 		stall, compared := w.checkFinalState(w.members())
 		if stall.isNone() {
 			held++

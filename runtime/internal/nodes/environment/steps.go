@@ -23,6 +23,7 @@ func (w *World) Play(e sim.Event) *sim.Violation {
 func (w *World) playStep(s course.Step) {
 	event := w.Tally.Events
 	w.Tally.Events++
+	w.Tally.chronicler.beginStep()
 	w.traceEvent(event)
 	s.Resolve(w.watch.it, w.all())
 	if s.Verb == course.Kill && w.isMoved(event) || !w.admit(&s) {
@@ -37,10 +38,14 @@ func (w *World) playStep(s course.Step) {
 		w.deliverAhead(&s)
 	}
 	hadEffect := w.take(s)
+	isFault := s.Needs(w.spec.Nodes) != 0
 	if !hadEffect {
 		w.Tally.Idle = append(w.Tally.Idle, event)
-	} else if s.Needs(w.spec.Nodes) != 0 { // the step is a fault
+	} else if isFault {
 		w.Tally.noteFault(s.Verb, s.Crash)
+	}
+	if isFault {
+		w.Tally.chronicler.noteFault(&s)
 	}
 	switch {
 	case s.Ends:

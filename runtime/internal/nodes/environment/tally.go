@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Tally says what one run has tested.
@@ -38,6 +39,8 @@ type Tally struct {
 
 	Occasions []Occasion
 	Among     *ijon.Faults // counts Faults again, for the probes of changed blocks
+
+	chronicler *Chronicler // or nil
 
 	PowerCuts int // the crashes among Faults[course.Kill] that a scenario calls "powercut"
 
@@ -157,7 +160,10 @@ func (t *Tally) reset(ops int) {
 	}
 	t.Among.Reset()
 	ijon.Run{}.CountFaults(t.Among)
+	t.chronicler.reset()
 	*t = Tally{
+		chronicler: t.chronicler,
+
 		Ops:    append(t.Ops[:0], make([]OpTally, ops)...),
 		Idle:   t.Idle[:0],
 		Came:   t.Came[:0],
@@ -177,6 +183,7 @@ func (t *Tally) reset(ops int) {
 // noteCheck adds a key to t.Checks unless it is there already. A key is "check" or "check, state". The loop compares
 // the parts separately, because joining them would allocate at every call.
 func (t *Tally) noteCheck(check, state string) {
+	t.chronicler.noteCheck(check, wire.Ongoing)
 	for _, key := range t.Checks {
 		rest, ok := strings.CutPrefix(key, check)
 		if ok && strings.TrimPrefix(rest, ", ") == state {
@@ -188,6 +195,9 @@ func (t *Tally) noteCheck(check, state string) {
 
 // noteOccasion notes that the harness has a check, and keeps its furthest progress.
 func (t *Tally) noteOccasion(check, op string, p Progress) {
+	if p == Applied {
+		t.chronicler.noteCheck(check, wire.Occasional)
+	}
 	i := slices.IndexFunc(t.Occasions, func(o Occasion) bool { return o.Check == check && o.Op == op })
 	if i < 0 {
 		t.Occasions = append(t.Occasions, Occasion{check, op, p})

@@ -355,6 +355,7 @@ func (w *World) checkAlways() {
 	up := w.honestNodes()
 	w.Tally.subjects.hasAlways = w.Tally.subjects.hasAlways || len(up) > 0
 	for _, c := range w.spec.Always {
+		w.Tally.chronicler.noteCheck(c.Name, wire.Ongoing)
 		if err := c.on(up); err != nil {
 			w.fail(c.Name, "", "%v", err)
 		}

@@ -66,10 +66,11 @@ func (s *nodesSearch) Choose() *worker.Attempt {
 	return &s.current
 }
 
-// chooseNew sets s.current to the next entry of the corpus that suits the harness, or else to a drawn run.
+// chooseNew sets s.current to the next entry of the corpus that suits the harness, or else to a drawn run. A trial comes
+// first, since the corpus may be longer than the search.
 func (s *nodesSearch) chooseNew() {
 	s.current = worker.Attempt{}
-	for s.Store.Take(&s.current) {
+	for !s.HasTrial() && s.Store.Take(&s.current) {
 		why, err := s.runner.LeavesOut(s.current.Input)
 		s.AbortOn(err)
 		if why == "" {
@@ -86,7 +87,8 @@ func (s *nodesSearch) Ran(o *wire.Outcome) {
 	passed := o.Ending == wire.OK
 	inCorpus := s.current.Checked
 	isNewInput := !inCorpus && !s.current.Again
-	isFind := passed && s.learns && (hasGained || s.runner.search.IsWorthSharing()) && isNewInput
+	isTrial := s.current.Drawn && s.runner.trials.latest != nil
+	isFind := passed && s.learns && (hasGained || !isTrial && s.runner.search.IsWorthSharing()) && isNewInput
 	if isFind {
 		s.ReportCovered(s.Input())
 		s.Save(s.Input(), nil)

@@ -38,7 +38,8 @@ type Runner struct {
 
 	// These fields are used only if the runner generates its own runs; see search.go.
 	search     *strike.Search
-	goal       string       // the value of -goal, or ""
+	goal       string // the value of -goal, or ""
+	trials     trials
 	mirror     mirror       // copies the generated steps to shared memory, in case the process dies
 	lastRedraw wire.Request // the arguments of the latest call of Redraw or Seek
 }
@@ -114,8 +115,9 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 // a panic.
 func (r *Runner) notePassed(o *run.Outcome) {
 	o.Passed, o.Traits, o.Faults = r.world.Passed, r.listTraits(), r.world.Tally.Among
+	o.Chronicle = r.trials.chronicler.Chronicle()
 	if r.search != nil {
-		o.Origin = r.search.Course.Seed
+		o.Origin = r.drawnCourse().Seed
 	}
 }
 

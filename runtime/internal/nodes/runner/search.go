@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -17,6 +18,7 @@ import (
 // survive a crash of the process.
 func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
 	r.search = strike.New(r.world, config)
+	r.trials.rng = mutate.NewRNG(^config.Seed, config.Worker, config.Restarts)
 	r.goal = config.Goal
 	r.mirror.shared = shared
 	r.world.OnDraw = r.mirror.update
@@ -26,9 +28,14 @@ func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
 func (r *Runner) Draw(o *run.Outcome) error {
 	defer r.notePassed(o)
 	r.mirror.reset()
-	v, err := r.search.Run()
+	play := r.search.Run
+	if r.trials.latest, r.trials.next = r.trials.next, nil; r.trials.latest != nil {
+		play = r.trials.latest.Play
+	}
+	v, err := play()
 	if err == nil {
 		r.conclude(v, o)
+		o.KeepAsBase = r.keepAsBase
 	}
 	return err
 }
@@ -80,15 +87,17 @@ func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
 	r.world.OnDraw = nil // the campaign has this input already
 	defer func() { r.world.OnDraw = onDraw }()
 	defer r.notePassed(o)
+	r.trials.latest = nil
 	v, err := r.search.Adopt(x.course)
 	if err == nil {
 		r.conclude(v, o)
+		o.KeepAsBase = r.keepAsBase
 	}
 	return err
 }
 
 // Drawn returns the scenario of the latest run, which the search must have made.
-func (r *Runner) Drawn() []byte { return r.textOf(&r.search.Course) }
+func (r *Runner) Drawn() []byte { return r.textOf(r.drawnCourse()) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
 func (r *Runner) Hash() uint64 { return r.world.Tally.Hash }

@@ -177,8 +177,7 @@ func (s *Search) appendOutage(steps []course.Step) []course.Step {
 	case !o.hasBegun():
 		return s.beginOutage(steps)
 	}
-	const mostInFlight = 1000 // without losses, messages pile up during a partition
-	if o.isOn() && s.world.InFlight() < mostInFlight && !s.world.Tally.Full {
+	if o.isOn() && !s.world.IsCrowded() {
 		return s.continueOutage(steps)
 	}
 	// The outage does not count towards the length of the run.
