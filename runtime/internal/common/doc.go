@@ -20,6 +20,7 @@
 //	run         the request for a run, and its outcome
 //	feedback    what a run has touched, and what each annotation has brought
 //	narrate     the timeline of a run in the worker's own process
+//	trial       the runs by which a search earns the answer "held"
 //	settings    the values of the flag -set
 //	draw        the random numbers and the clock of such a run
 //	background  the goroutines that belong to no run

@@ -8,6 +8,7 @@
 //	states       numbers the protocol states that nodes visit
 //	tamper       changes a field of a message, as a faulty node could
 //	strike       is the search, which draws a course while it is played
+//	retrial      repeats a run with the faults that a goal has not had yet
 //	runner       connects these to the worker and to go test, and reports each run
 //
 // A package belongs here if only nodes need it. It may import the packages below common, but none below clusters.
