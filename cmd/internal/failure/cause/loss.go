@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
@@ -105,7 +106,12 @@ func (ofNodes) sparing(_ *scenario.Scenario, p *wire.Played, mark int) ([]write,
 // otherTrails runs random inputs, because a shrunk scenario of nodes has few of the operations and their arguments.
 func (ofNodes) otherTrails(l *lab.Lab, s *scenario.Scenario) (all []*wire.Played) {
 	const runs = 32
-	for _, random := range l.RandomScenarios(runs) {
+	for _, read := range l.ReadRandom(runs) {
+		in, err := repro.Reported(read)
+		random := in.Scenario
+		if err != nil || random == nil { // the harness does not work with the settings of this input
+			continue
+		}
 		random.Set = s.Set
 		o := l.One(lab.With(random, wire.Experiment{Trail: true}))
 		if o.Played == nil { // each further run might cost a process or a timeout too

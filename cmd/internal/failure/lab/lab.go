@@ -150,9 +150,9 @@ func (l *Lab) Census(s *scenario.Scenario) wire.Outcome {
 	return l.One(Variant{Scenario: s, Census: true})
 }
 
-// RandomScenarios returns the scenarios of n random inputs of bytes, which are the same each time. It leaves out those
-// with whose settings the harness does not work, and makes no run.
-func (l *Lab) RandomScenarios(n int) (all []*scenario.Scenario) {
+// ReadRandom asks the harness for the scenarios of n random inputs of bytes, which are the same each time. It makes no
+// run, and returns no outcome if the lab stops.
+func (l *Lab) ReadRandom(n int) (all []wire.Outcome) {
 	const size = 512
 	if l.err != nil {
 		return nil
@@ -164,15 +164,10 @@ func (l *Lab) RandomScenarios(n int) (all []*scenario.Scenario) {
 		random.Read(requests[i].Input)
 	}
 	for o, err := range l.runner.Ask(l.budget, slices.Values(requests)) {
-		var s *scenario.Scenario
-		if err == nil && o.Played != nil && o.Played.Scenario != "" {
-			if s, err = scenario.Parse([]byte(o.Played.Scenario)); err == nil {
-				all = append(all, s)
-			}
-		}
 		if l.err = err; err != nil {
 			return nil
 		}
+		all = append(all, o)
 	}
 	return all
 }
