@@ -71,12 +71,13 @@ func Branch(s *scenario.Scenario, shared int) Variant {
 // text returns the scenario without what it records of earlier runs.
 func (v Variant) text() []byte {
 	s := v.Clone()
-	if !v.unedited && !s.OfNodes {
+	ofServers := !s.OfNodes
+	if !v.unedited && ofServers {
 		s.Forget()
 	}
 	s.ForgetRuns()
 	s.Cause, s.Digest = "", 0
-	if !s.OfNodes || s.Work > 0 { // otherwise the expected failure says whether a deadlock comes before other checks
+	if ofServers || s.Work > 0 { // otherwise the expected failure says whether a deadlock comes before other checks
 		s.Expect, s.Check = "", ""
 	}
 	return s.Format()
