@@ -122,7 +122,8 @@ func (t *retrial) play() {
 
 // outlast waits for the end of the long fault, which it injects unless the prefix has done so.
 func (t *retrial) outlast() {
-	step, began := len(t.s.Steps)-1, t.at.Now
+	var step int
+	var began time.Duration
 	if f := t.order.Prolonged; f != nil {
 		step, began = f.Began.Step, t.times[f.Began.Step]
 	} else {
