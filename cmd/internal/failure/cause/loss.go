@@ -108,8 +108,12 @@ func (ofNodes) otherTrails(l *lab.Lab, s *scenario.Scenario) (all []*wire.Played
 	const runs = 32
 	for _, read := range l.ReadRandom(runs) {
 		in, err := repro.Reported(read)
+		if err != nil {
+			l.Stop(err)
+			return nil
+		}
 		random := in.Scenario
-		if err != nil || random == nil { // the harness does not work with the settings of this input
+		if random == nil { // the harness does not work with the settings of this input
 			continue
 		}
 		random.Set = s.Set

@@ -40,6 +40,9 @@ func New(budget context.Context, r Runner, same func(wire.Outcome) bool) *Lab {
 // Err returns why the lab makes no more runs, or nil.
 func (l *Lab) Err() error { return l.err }
 
+// Stop makes the lab end with an error, unless it has one.
+func (l *Lab) Stop(err error) { l.err = cmp.Or(l.err, err) }
+
 // Spent reports whether the lab has stopped because its budget has ended.
 func (l *Lab) Spent() bool {
 	return errors.Is(l.err, context.Canceled) || errors.Is(l.err, context.DeadlineExceeded)
