@@ -41,6 +41,11 @@ func TestHeadlineClaimsNoLossWithoutOne(t *testing.T) {
 	}
 }
 
+// neverKeys are the names that stand for several checks in an account. A failure has the name of its own check.
+var neverKeys = map[string]bool{
+	"the annotations hold": true, "the views agree": true, "what the clients check": true, "no node calls env.Violated": true,
+}
+
 // TestEveryCheckHasBadNews reads the names of the checks from the constants of the runtime.
 func TestEveryCheckHasBadNews(t *testing.T) {
 	constant, found := regexp.MustCompile(`(?m)^\s*(?:const )?\w*[cC]heck\w* += "(.*?)"`), 0
@@ -50,7 +55,7 @@ func TestEveryCheckHasBadNews(t *testing.T) {
 		}
 		text, err := os.ReadFile(path)
 		for _, match := range constant.FindAllStringSubmatch(string(text), -1) {
-			if found++; badNews[match[1]] == "" && match[1] != "the annotations hold" { // which is never a key
+			if found++; badNews[match[1]] == "" && !neverKeys[match[1]] {
 				t.Errorf("%s: the check %q is not in the table", path, match[1])
 			}
 		}
