@@ -18,8 +18,8 @@ func (e *ending) Skip(args ...any)  { e.how += "skipped: " + fmt.Sprint(args...)
 func TestLacks(t *testing.T) {
 	for value, want := range map[string]string{
 		"":         "skipped: no strace",
-		"complete": "fails: IJONGO_HOST=complete lets no test be left out, but this one cannot run here: no strace",
-		"1":        `fails: IJONGO_HOST is "1" (write complete`,
+		"complete": "fails: IJONGO_TEST_HOST=complete lets no test be left out, but this one cannot run here: no strace",
+		"1":        `fails: IJONGO_TEST_HOST is "1" (write complete`,
 	} {
 		t.Setenv(env, value)
 		e := &ending{TB: t}

@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-const env = "IJONGO_HOST"
+const env = "IJONGO_TEST_HOST"
 
 // Lacks ends a test that cannot run on this host. The arguments say why, as those of t.Skip do.
 func Lacks(t testing.TB, why ...any) {
