@@ -130,6 +130,7 @@ func (b *Binary) start(ctx context.Context, r *Run, j job) (err error) {
 	if err := p.run(ctx, j.args, append(b.environment(r, j, report.Name()), "TMPDIR="+tmp)); err != nil {
 		return err
 	}
+	charge(ctx, p.cpu)
 	log, err := os.Open(p.log)
 	if err != nil {
 		return err

@@ -252,7 +252,8 @@ func (s *Search) explain(ctx context.Context, t *Trial) error {
 
 // explainRun explains one run. Before it blames a stall, it looks for the same failure without one.
 func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Run) error {
-	runs, always, begin := t.Runs, t.Failed == t.Runs, time.Now()
+	ctx, cpu := withMeter(ctx)
+	runs, always := t.Runs, t.Failed == t.Runs
 	probes := s.Seeds.N > 1 && !known.probed && !slices.ContainsFunc(known.flakes, func(f *Flake) bool { return f.Late() <= s.maxDelay() })
 	earlier := slices.Clone(known.flakes)
 	s.mu.Unlock()
@@ -263,7 +264,7 @@ func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Ru
 			race, err = t.explain(ctx, r)
 		}
 	}
-	spent := time.Since(begin)
+	spent := cpu.total()
 	for _, g := range []*Flake{race, f} {
 		if g != nil && err == nil {
 			err = s.pinpoint(ctx, g, known, earlier)

@@ -40,7 +40,7 @@ type failure struct {
 	Failure
 	times  int
 	queued [3]int        // runs to be explained: undisturbed ones, those without a stall, the others
-	spent  time.Duration // on explaining them
+	spent  time.Duration // the CPU time spent on explaining them
 	dueled time.Duration // the CPU time spent on finding the statements that decide
 	probed bool          // a race behind a stall was looked for
 	flakes []*Flake      // one for each cause
@@ -49,7 +49,7 @@ type failure struct {
 // Several runs of a failure are explained, as another may have another cause, or a simpler one.
 const (
 	spares       = 3                // of each of the three classes
-	spareTime    = 10 * time.Second // for all of them
+	spareTime    = 10 * time.Second // of CPU time, for all of them
 	mostCauses   = 4
 	mostSubtests = 8 // that fail in one place; a table may have hundreds
 )
