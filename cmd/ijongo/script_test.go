@@ -31,7 +31,7 @@ const scriptDir = "../../testdata/script/"
 const quickMark = "# Quick: ./test.sh runs this script."
 
 // buildless names the scripts that build nothing. Only they run with -short.
-var buildless = []string{"cover_diff", "cover_export", "cover_merge", "cover_rank", "cover_summary", "expand", "group_commands", "help", "list", "strip", "vet"}
+var buildless = []string{"cover_diff", "cover_export", "cover_merge", "cover_rank", "cover_summary", "expand", "group_commands", "help", "list", "strip", "vet", "wording"}
 
 // TestScript runs the quick scripts of testdata/script on the real program.
 // The flag -run TestScript/NAME selects a script whether it is quick or slow.
