@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 func TestSkillHasTheFormat(t *testing.T) {
@@ -75,9 +76,10 @@ answer 1 breaks ` + search + `
 		addPaths(printed, "", value)
 		return err
 	}
-	// So small a harness has no cause for these fields.
+	// So small a harness has no cause for these fields, and neither search has a passing run with the stages.
 	rare, err := json.Marshal(answer.Answer{
 		Shared: []answer.Trait{{}}, Stages: []answer.Stage{{Branch: &answer.Branch{}}}, Failures: []answer.Failure{{Needless: true}},
+		Bounds: verdict.Bounds{Checks: []verdict.CheckBound{{}}},
 	})
 	if err := errors.Join(err, note(fmt.Appendf(nil, `{"Data":{"Answers":[%s]}}`, rare))); err != nil {
 		t.Fatal(err)
