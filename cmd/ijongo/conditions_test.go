@@ -27,7 +27,7 @@ var features = map[string]feature{
 	"afl":        {has: func() bool { _, err := exec.LookPath("afl-fuzz"); return err == nil }},
 	"afl502":     {has: func() bool { return os.Getenv(envAFL502) != "" }, rare: true},
 	"cgo":        {has: hasCgo},
-	"fsgsbase":   {has: hasFSGSBASE, rare: true},
+	"fsgsbase":   {has: testhost.HasFSGSBASE, rare: true},
 	"landlock":   {has: hasLandlock, rare: true},
 	"namespaces": {has: func() bool { return exec.Command("unshare", "-Urpnf", "--mount-proc", "true").Run() == nil }},
 }
@@ -36,12 +36,6 @@ var features = map[string]feature{
 func hasCgo() bool {
 	out, err := exec.Command("go", "env", "CGO_ENABLED").Output()
 	return err == nil && strings.TrimSpace(string(out)) == "1"
-}
-
-// hasFSGSBASE reports whether the processor has the instructions of amd64 that the simulation of C needs.
-func hasFSGSBASE() bool {
-	info, err := os.ReadFile("/proc/cpuinfo")
-	return err == nil && strings.Contains(string(info), " fsgsbase")
 }
 
 // hasLandlock reports whether the kernel has the Landlock of Linux 6.12.

@@ -1,7 +1,6 @@
 package simulator
 
 import (
-	"os"
 	"os/exec"
 	"regexp"
 	"runtime"
@@ -20,7 +19,7 @@ func TestC_Slow(t *testing.T) {
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" || runtime.GOARCH != "amd64" {
 		testhost.Lacks(t, "needs cgo and amd64")
 	}
-	if info, err := os.ReadFile("/proc/cpuinfo"); err != nil || !strings.Contains(string(info), " fsgsbase") {
+	if !testhost.HasFSGSBASE() {
 		testhost.Lacks(t, "needs a processor with FSGSBASE") // or else C would sleep in real time
 	}
 	binary := build(t, "c", true, "test", "-c")
