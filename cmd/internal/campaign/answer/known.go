@@ -32,12 +32,10 @@ func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
 // needsStages reports whether a failure comes with the stages of a suspicion. So many judged runs have passed them all,
 // and so many others have not.
 func needsStages(failing wire.FailingRuns, complete, others uint64) bool {
-	const timesAsOften = 10 // a check may also fail, now and then, by another bug
-	switch {
-	case failing.Runs == 0, others == 0: // stages that every run passes explain nothing
-		return false
-	case failing.Without == 0:
-		return true
-	}
-	return float64(failing.Runs)/float64(max(complete, 1)) >= timesAsOften*float64(failing.Without)/float64(others)
+	const (
+		timesAsOften = 10 // a check may also fail, now and then, by another bug
+		leastMissing = 3  // if fewer were to be expected among the others, they may lack the failure by chance
+	)
+	expected := float64(failing.Runs) / float64(max(complete, 1)) * float64(others) // if the stages did not matter
+	return expected >= leastMissing && expected >= timesAsOften*float64(failing.Without)
 }
