@@ -55,7 +55,7 @@ func TestGuideToGoals_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	t.Parallel()
 	edits := []string{
-		"-time 5m", "-execs 4 -workers 1 -seed 1 -timeout 10m",
+		"-time 5m", "-execs 8 -workers 1 -seed 1 -timeout 10m",
 		"no server leads'", "no server leads|two servers have'", // so few runs lose no machine, which that check needs
 	}
 	setup := "env CGO_ENABLED=\n" + cloneOf("hashicorp-raft")
