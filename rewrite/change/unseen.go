@@ -17,7 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
-// An Unseen is a change of a build of which no probe can tell whether a run has tested it.
+// An Unseen is a change of a build for which no probe reports whether a run has tested it.
 type Unseen struct {
 	File  string // absolute; it may be a directory, or may no longer exist
 	Place string // as in kv.sum_amd64.s; the user accepts the change by this name
