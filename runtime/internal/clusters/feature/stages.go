@@ -44,6 +44,13 @@ func (t *Table) NextStage(suspicion string) *Topic {
 	return nil
 }
 
+// HasStage reports whether a suspicion has a stage with some property.
+func (t *Table) HasStage(suspicion string, has func(*ijon.Stage) bool) bool {
+	return slices.ContainsFunc(t.topics, func(topic *Topic) bool {
+		return topic.Stage != nil && topic.Suspicion == suspicion && has(topic.Stage)
+	})
+}
+
 // ServerOf returns the index of the server that a name of a suspicion stands for in the current run, if it knows that. The
 // name "" stands for the server of the latest stage.
 func (t *Table) ServerOf(suspicion, node string) (server int, known bool) {

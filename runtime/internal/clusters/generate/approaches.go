@@ -37,21 +37,20 @@ var eventVerbs = map[ijon.ID][]scenario.Verb{
 	ijon.PlaceHeal:      {scenario.Partition},
 }
 
+func namesFault(s *ijon.Stage) bool { return eventVerbs[s.Place] != nil }
+
 func endsFault(s ijon.Stage) bool { return s.Place == ijon.PlaceStart || s.Place == ijon.PlaceHeal }
 
 // causeEvent makes the request or the fault that the next stage names.
 func (c *climber) causeEvent() {
-	stage, server := c.next.Stage, c.stageServer()
-	if !stage.MayBeOn(c.Machines[server]) {
-		server = max(0, slices.IndexFunc(c.Machines, stage.MayBeOn))
-	}
-	switch verbs := eventVerbs[stage.Place]; {
+	stage, server := c.next.Stage, c.eventServer()
+	switch {
 	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
 		c.callOn(server, c.pickOp(c.ops, func(o *op) float64 { return oneIf(stage.MayBeOf(o.Name)) }))
 	case endsFault(*stage) && c.run.faults.end > c.at.Now:
 		c.run.waitUntil(c.run.faults.end)
-	case verbs != nil:
-		a := c.run.faults.timedFault(server, func(w *way) float64 { return oneIf(slices.Contains(verbs, w.verb)) * isAway(w) })
+	case namesFault(stage):
+		a := c.eventFault(server)
 		if a.Verb == scenario.Wait {
 			return
 		}
@@ -64,6 +63,20 @@ func (c *climber) causeEvent() {
 		}
 		c.run.injectFault(a, c.between(time.Millisecond, 20*time.Millisecond))
 	}
+}
+
+// eventServer draws a server on which the next stage may be.
+func (c *climber) eventServer() int {
+	if server := c.stageServer(); c.next.Stage.MayBeOn(c.Machines[server]) {
+		return server
+	}
+	return max(0, slices.IndexFunc(c.Machines, c.next.Stage.MayBeOn))
+}
+
+// eventFault draws a fault of a server that causes the next stage. It is a wait if the cluster's limits allow none now.
+func (c *climber) eventFault(server int) scenario.Action {
+	verbs := eventVerbs[c.next.Stage.Place]
+	return c.run.faults.timedFault(server, func(w *way) float64 { return oneIf(slices.Contains(verbs, w.verb)) * isAway(w) })
 }
 
 // mayLoseMachine reports whether the harness has checks without one machine, and no stage from the next on awaits a start.

@@ -209,13 +209,17 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 	if r.plan.Prefix == nil && r.plan.Suspicion == "" && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn)) {
 		r.stayDown(r.s.Seed)
 	}
-	reset := scenario.Action{Verb: scenario.Reset, Target: a.Target, Other: a.Other, For: scenario.Open}
 	if a.Verb != scenario.Partition || !r.resets || !r.oneIn(2) {
 		r.act(step.Action, wait)
 		return
 	}
 	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
-	r.act(r.faults.repeated(reset), wait)
+	r.act(r.faults.repeated(resetOf(a)), wait)
+}
+
+// resetOf returns the action that resets the connections across a partition.
+func resetOf(partition scenario.Action) scenario.Action {
+	return scenario.Action{Verb: scenario.Reset, Target: partition.Target, Other: partition.Other, For: scenario.Open}
 }
 
 // stayDown makes the crash of the last step outlast the other faults, or the run, if the cluster allows that for a seed.

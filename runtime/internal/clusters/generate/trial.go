@@ -81,6 +81,9 @@ type retrial struct {
 
 // Trial returns the plan of a trial.
 func (b Base) Trial(order trial.Order, c *scope.Spec) *Plan {
+	if order.Direct != "" {
+		return directPlan(order)
+	}
 	const longestWait = time.Minute // for a moment in a long recovery
 	at := order.At.Time + time.Millisecond
 	taken, _ := slices.BinarySearch(b.times, at)

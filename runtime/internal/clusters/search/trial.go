@@ -19,7 +19,13 @@ type dueTrial struct {
 
 // starter returns the function that orders a trial of a base.
 func (s *Search) starter(base generate.Base) trial.Base {
-	return func(order trial.Order) { s.trial = &dueTrial{base, order} }
+	return func(order trial.Order) bool {
+		if order.Direct != "" && !generate.CanBeDirect(s.table, order.Direct) {
+			return false
+		}
+		s.trial = &dueTrial{base, order}
+		return true
+	}
 }
 
 // HasTrial reports whether the next run is a trial.

@@ -19,4 +19,8 @@
 //
 // A stage may itself need a long fault, as when it waits for something to expire. So while no run has reached a
 // suspicion, the furthest runs are its bases. They get the first sort of trial, and the further ones.
+//
+// A base is a poor start for some bugs, because its other requests use up the state that the bug needs, or repair the
+// damage. So if the stages of a suspicion name a fault, and the engine can do so, its first six trials and half of the
+// further ones are direct. They begin anew, and have only the faults and requests that the stages name.
 package trial

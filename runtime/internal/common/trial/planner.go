@@ -27,16 +27,21 @@ type Order struct {
 	Brief []string // kinds of fault
 
 	IsAfterStages bool // so the trial may let the system calm down first, and needs no further steps of the base
+
+	// Direct is "", or the name of a suspicion. The trial then does without the base. It plays only the stages, and
+	// its long fault is the first that they name.
+	Direct string
 }
 
-// A Base is a run that an engine has kept. Calling it makes the engine's next drawn run a trial.
-type Base func(Order)
+// A Base is a run that an engine has kept. Calling it makes the engine's next drawn run a trial. It reports whether the
+// engine can make that, which is always so unless the order is direct.
+type Base func(Order) bool
 
 const (
 	share = 0.1 // of the cost of a search, for the trials that are not free
 
-	// A question gets so many trials whatever they cost: while faults are missing, and to prolong a fault.
-	freeTrials, freeProlongations = 12, 3
+	// A question gets so many trials whatever they cost: while faults are missing, to prolong a fault, and direct ones.
+	freeTrials, freeProlongations, freeDirect = 12, 3, 6
 
 	trialsOfBase = 8 // bounds those of one base, which may be unfit for some fault
 )
@@ -56,6 +61,8 @@ type effort struct {
 	trials                int             // of the runs that have reached it
 	stages, prolongations int             // the most stages of a base so far, and the prolongations of such bases
 	wasBetween            map[string]bool // the kinds of long fault that have come between the stages
+	direct, samples       int             // the direct trials, and the bases that have been samples
+	isIndirect            bool            // the engine can make no direct trial of it
 }
 
 // A base is what the planner knows of one.
@@ -104,7 +111,7 @@ func (p *Planner) Ran(c *wire.Chronicle, passages []funnel.Passage, keep func() 
 func (p *Planner) consider(c *wire.Chronicle, passage funnel.Passage) *base {
 	e := p.efforts[passage.Question]
 	if e == nil {
-		e = &effort{wasBetween: map[string]bool{}}
+		e = &effort{wasBetween: map[string]bool{}, isIndirect: passage.Suspicion == nil}
 		p.efforts[passage.Question] = e
 	}
 	if len(passage.Stages) > e.stages {
@@ -119,10 +126,11 @@ func (p *Planner) consider(c *wire.Chronicle, passage funnel.Passage) *base {
 		b.lasting = p.faultAtStages(c, passage)
 	}
 	switch {
-	case len(b.missing()) > 0, b.lasting != nil && e.prolongations < freeProlongations:
+	case len(b.missing()) > 0, b.isOwedDirect(), b.lasting != nil && e.prolongations < freeProlongations:
 		return b
 	case isAffordable && len(b.long) > 0:
 		b.isSample = true
+		e.samples++
 		return b
 	}
 	return nil
@@ -167,6 +175,13 @@ func (p *Planner) Prepare() {
 	if b == nil {
 		return
 	}
+	if b.isOwedDirect() && p.startDirect(b) {
+		return
+	}
+	if b.prefersDirect() && p.startDirect(b) {
+		b.made++
+		return
+	}
 	order, ok := p.order(b)
 	if !ok {
 		p.base = nil
@@ -178,6 +193,26 @@ func (p *Planner) Prepare() {
 	}
 	p.isTrial = true
 	b.start(order)
+}
+
+// isOwedDirect reports whether the question has yet to get one of its free direct trials.
+func (b *base) isOwedDirect() bool { return !b.isIndirect && len(b.long) > 0 && b.direct < freeDirect }
+
+// prefersDirect reports whether the one trial of a sample is to be direct, as every other one is.
+func (b *base) prefersDirect() bool {
+	return !b.isIndirect && b.isSample && b.made == 0 && b.samples%2 == 0
+}
+
+// startDirect orders a direct trial, and reports whether the engine makes it.
+func (p *Planner) startDirect(b *base) bool {
+	lasts := b.long[0].Limit
+	if b.direct%2 == 1 { // a longer fault may also repair the damage
+		lasts = (lasts / 2).Truncate(time.Millisecond)
+	}
+	b.direct++
+	p.isTrial = b.start(Order{Direct: b.Suspicion.Name, Lasts: lasts})
+	b.isIndirect = !p.isTrial
+	return p.isTrial
 }
 
 // order returns the next trial of a base, and reports whether there is one.

@@ -46,7 +46,7 @@ func search(seed uint64, runs int, passes func(Order) bool) (orders []Order, mis
 		}
 		counter.Hit(0)
 		counter.End(funnel.Ending{Class: class, Chronicle: &c})
-		p.Ran(&c, counter.Passages(), func() Base { return func(o Order) { orders = append(orders, o) } })
+		p.Ran(&c, counter.Passages(), record(&orders, false))
 	}
 	return orders, counter.Take().Each[0].Bounds.Missing().Faults
 }
@@ -73,18 +73,53 @@ func TestFaultThatNeverPassesSpoilsNeitherOthersNorTheSearch(t *testing.T) {
 	}
 }
 
-func TestBlockedSuspicionGetsLongFaults(t *testing.T) {
+// record returns an engine that notes the orders that it takes.
+func record(orders *[]Order, takesDirect bool) func() Base {
+	return func() Base {
+		return func(o Order) bool {
+			if o.Direct != "" && !takesDirect {
+				return false
+			}
+			*orders = append(*orders, o)
+			return true
+		}
+	}
+}
+
+// blocked returns the orders for a suspicion whose runs all stop after the first stage, during a partition.
+func blocked(runs int, takesDirect bool) (orders []Order) {
 	items := []ijon.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
 		{Name: "1/2 partition"}, {Name: "1/2 dropped", Kind: ijon.Info}, {Name: "2/2 expired"}, {Name: "2/2 dropped", Kind: ijon.Info},
 	}}}
 	counter, p := funnel.NewCounter(funnel.Questions("s", items, nil, nil), items), NewPlanner(mutate.NewRNG(1, 0, 0))
 	stage := wire.Moment{Order: 1, Time: time.Second}
-	c := &wire.Chronicle{Kinds: kinds, Bins: []wire.FirstHit{{At: stage}}, Faults: []wire.PastFault{{Began: stage, Until: 2 * time.Second}}}
-	counter.Hit(0)
-	counter.End(funnel.Ending{Class: verdict.Pass, Chronicle: c})
-	var got Order
-	p.Ran(c, counter.Passages(), func() Base { return func(o Order) { got = o } })
-	if p.Prepare(); got.Prolonged == nil || got.Lasts != time.Minute {
+	for range runs {
+		c := &wire.Chronicle{Kinds: kinds, Cost: 1, Bins: []wire.FirstHit{{At: stage}}, Faults: []wire.PastFault{{Began: stage, Until: 2 * time.Second}}}
+		counter.Hit(0)
+		counter.End(funnel.Ending{Class: verdict.Pass, Chronicle: c})
+		p.Ran(c, counter.Passages(), record(&orders, takesDirect))
+		p.Prepare()
+	}
+	return orders
+}
+
+func TestBlockedSuspicionGetsLongFaults(t *testing.T) {
+	if got := blocked(1, false); len(got) != 1 || got[0].Prolonged == nil || got[0].Lasts != time.Minute {
 		t.Errorf("got %+v, want the partition of the first stage for a minute", got)
+	}
+}
+
+func TestDirectTrialsComeFirstAndThenShareTheRest(t *testing.T) {
+	const runs = 1000
+	orders := blocked(runs, true)
+	for i, o := range orders[:freeDirect] {
+		if want := time.Minute >> (i % 2); o.Direct != "s" || o.Lasts != want {
+			t.Errorf("trial %d is %+v, want a direct one of %v", i, o, want)
+		}
+	}
+	later := orders[freeDirect+freeProlongations:]
+	direct := len(slices.DeleteFunc(slices.Clone(later), func(o Order) bool { return o.Direct == "" }))
+	if direct < len(later)/3 || direct > 2*len(later)/3 || len(orders) > runs/8 {
+		t.Errorf("%d of %d later trials are direct, in %d runs", direct, len(later), runs)
 	}
 }

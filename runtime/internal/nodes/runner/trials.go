@@ -38,5 +38,11 @@ func (r *Runner) drawnCourse() *course.Course {
 func (r *Runner) keepAsBase() trial.Base {
 	base := *r.drawnCourse()
 	base.Steps = slices.Clone(base.Steps)
-	return func(order trial.Order) { r.trials.next = retrial.New(r.world, r.trials.rng, base, order) }
+	return func(order trial.Order) bool {
+		if order.Direct != "" { // runs of nodes are so cheap that the search itself has many with few steps
+			return false
+		}
+		r.trials.next = retrial.New(r.world, r.trials.rng, base, order)
+		return true
+	}
 }
