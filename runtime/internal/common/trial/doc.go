@@ -21,6 +21,6 @@
 // suspicion, the furthest runs are its bases. They get the first sort of trial, and the further ones.
 //
 // A base is a poor start for some bugs, because its other requests use up the state that the bug needs, or repair the
-// damage. So if the stages of a suspicion name a fault, and the engine can do so, its first six trials and half of the
-// further ones are direct. They begin anew, and have only the faults and requests that the stages name.
+// damage. So if the stages of a suspicion name a fault, its first six trials and half of the further ones are direct.
+// They begin anew, and have only the faults and requests that the stages name.
 package trial

@@ -34,7 +34,7 @@ type Order struct {
 }
 
 // A Base is a run that an engine has kept. Calling it makes the engine's next drawn run a trial. It reports whether the
-// engine can make that, which is always so unless the order is direct.
+// engine can make that, which is always so unless the order is direct and the stages name no fault.
 type Base func(Order) bool
 
 const (
@@ -62,7 +62,7 @@ type effort struct {
 	stages, prolongations int             // the most stages of a base so far, and the prolongations of such bases
 	wasBetween            map[string]bool // the kinds of long fault that have come between the stages
 	direct, samples       int             // the direct trials, and the bases that have been samples
-	isIndirect            bool            // the engine can make no direct trial of it
+	isIndirect            bool            // it has no direct trials
 }
 
 // A base is what the planner knows of one.

@@ -25,7 +25,7 @@ func (r *Run) longFault() []func() bool {
 			until = f.Began.Time + r.order.Lasts
 			return true
 		}
-		if s, ok := r.fault(r.order.Long, r.order.Lasts); ok {
+		if s, ok := r.fault(r.order.Long, r.oneOf(r.all()), r.order.Lasts); ok {
 			until = r.world.Waited() + r.order.Lasts
 			r.add(s)
 			for range 1 + r.rng.Intn(4) { // early, so that their effects have time to expire
@@ -34,9 +34,14 @@ func (r *Run) longFault() []func() bool {
 		}
 		return true
 	}
+	return []func() bool{begin, r.outlast(&until)}
+}
+
+// outlast returns a part that waits until a time on the network's clock, which is known when the part begins.
+func (r *Run) outlast(until *time.Duration) func() bool {
 	pause := time.Duration(0)
-	outlast := func() bool {
-		left := until - r.world.Waited()
+	return func() bool {
+		left := *until - r.world.Waited()
 		if left <= 0 {
 			return true
 		}
@@ -51,7 +56,6 @@ func (r *Run) longFault() []func() bool {
 		r.wait(min(left, pause))
 		return false
 	}
-	return []func() bool{begin, outlast}
 }
 
 // briefFault returns the parts for a brief fault of a kind.
@@ -77,7 +81,7 @@ func (r *Run) briefFault(kind string) []func() bool {
 		return false
 	}
 	inject := func() bool {
-		if s, ok := r.fault(kind, min(r.timeout(), r.world.Spec().LongestFault)); ok {
+		if s, ok := r.fault(kind, r.oneOf(r.all()), min(r.timeout(), r.world.Spec().LongestFault)); ok {
 			r.add(s)
 			r.call()
 			r.wait(2 * r.timeout())
@@ -103,10 +107,9 @@ func (r *Run) fullestLink() (from, to course.Set, waiting int) {
 	return from, to, max(waiting, 0)
 }
 
-// fault returns a step for a kind of fault, and reports whether the settings of the run allow it.
-func (r *Run) fault(kind string, lasts time.Duration) (s course.Step, ok bool) {
+// fault returns a step for a kind of fault, which prefers a victim, and reports whether the settings of the run allow it.
+func (r *Run) fault(kind string, victim course.Set, lasts time.Duration) (s course.Step, ok bool) {
 	spec := r.world.Spec()
-	victim := r.oneOf(r.all())
 	s = course.Step{Verb: verbOf(kind), Nodes: victim}
 	lasting := func() { s.Ends, s.For = true, lasts }
 	switch s.Verb {

@@ -24,22 +24,28 @@ type Run struct {
 	order trial.Order
 	rest  []course.Step // of the base, after the moment of the order
 
+	direct *director // nil unless the order is direct
+
 	hasTriggers, hasPlaces bool // the base waits for annotations, and for places in the code
 
 	// Each of these appends some steps, and is called when all earlier steps have been taken. It reports whether it is done.
 	parts []func() bool
 }
 
-// New returns the trial of a base, whose steps it does not change.
+// New returns the trial of a base, whose steps it does not change. It returns nil for a direct trial of a suspicion that
+// names no fault.
 func New(w *environment.World, rng *mutate.RNG, base course.Course, order trial.Order) *Run {
 	r := &Run{Course: base, world: w, rng: rng, order: order}
+	if order.Direct != "" {
+		return r.beDirect()
+	}
 	r.hasTriggers = slices.ContainsFunc(base.Steps, func(s course.Step) bool { return s.Verb == course.When })
 	r.hasPlaces = slices.ContainsFunc(base.Steps, func(s course.Step) bool { return s.Trigger.InCode })
 	steps := slices.Clone(base.Steps)
 	cut := lengthOfPrefix(steps, order.At.Step)
 	r.Course.Steps, r.rest = steps[:cut:cut], steps[cut:]
 	if f := order.Prolonged; f != nil {
-		steps[f.Began.Step].Ends, steps[f.Began.Step].For = true, order.Lasts
+		prolong(&steps[f.Began.Step], order.Lasts)
 	}
 
 	if order.At.Step >= len(steps) && order.Prolonged == nil {
@@ -55,6 +61,14 @@ func New(w *environment.World, rng *mutate.RNG, base course.Course, order trial.
 	}
 	r.parts = append(r.parts, r.goOn)
 	return r
+}
+
+// prolong makes the fault of a step last for some time. A crash that waits for a call cannot have a duration. It lasts
+// until a later step of the base or the recovery starts the node, and those come after the trial's wait.
+func prolong(s *course.Step, lasts time.Duration) {
+	if waitsForCall := s.Crash.Before != course.NoCall && !s.AtVisit; !waitsForCall {
+		s.Ends, s.For = true, lasts
+	}
 }
 
 // lengthOfPrefix returns how many steps to repeat as they are, for a moment during the step with an index. A wait is
@@ -159,9 +173,15 @@ func (r *Run) WatchesChecks() bool { return r.hasTriggers }
 // Delays is like Watches for places in the code.
 func (r *Run) Delays() bool { return r.hasPlaces }
 
+// Advance tells a direct trial how far it has got.
+func (r *Run) Advance(a ijon.Advance, node int) {
+	if r.direct != nil {
+		r.direct.advance(a, node)
+	}
+}
+
 // A trial does not strike, so it ignores what the nodes do.
 
 func (*Run) Visit(*states.State, int)     {}
-func (*Run) Advance(ijon.Advance, int)    {}
 func (*Run) Pass(*environment.Place, int) {}
 func (*Run) Call(op, node int)            {}

@@ -39,10 +39,7 @@ func (r *Runner) keepAsBase() trial.Base {
 	base := *r.drawnCourse()
 	base.Steps = slices.Clone(base.Steps)
 	return func(order trial.Order) bool {
-		if order.Direct != "" { // runs of nodes are so cheap that the search itself has many with few steps
-			return false
-		}
 		r.trials.next = retrial.New(r.world, r.trials.rng, base, order)
-		return true
+		return r.trials.next != nil
 	}
 }
