@@ -5,6 +5,7 @@ package nodes
 import (
 	"strings"
 	"testing"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -21,6 +22,10 @@ func TestSubjectsOfChecks(t *testing.T) {
 	}
 	always := func(c *puppets) { c.Always("all is well", func([]*puppet) error { return nil }) }
 	answers := func(c *puppets) { c.Answers("answer") }
+	isolated := func(c *puppets) {
+		asked := 0 // it is false for each node at first
+		c.WhileIsolated("alone", time.Second, func(*puppet) bool { asked++; return asked > 3 })
+	}
 	test := withOp(func(p *puppet, _ Request) { p.T() })
 	const linear, own = "the history is linearizable", "no node calls env.Violated"
 	for _, c := range []struct {
@@ -39,6 +44,7 @@ func TestSubjectsOfChecks(t *testing.T) {
 		{nil, "", "do answer on a; do answer on b", "no answer had a slot above 0", ""},
 		{nil, "", "expect \"panic\"; do answer on a", "", ""},
 		{nil, "", "do answer n=1 on a; do answer n=1 on b", "", "reads never go back"},
+		{isolated, "Wrote", "after 500ms: wait; after 3s: wait", "", "alone"},
 		{answers, "", "do answer on a", "", "requests are answered"},
 		{register, "", "do put on a", "a history without a read", "!" + linear},
 		{with(register, always), "", "do put on a", "", "!" + linear + "; all is well"},

@@ -58,7 +58,8 @@ func (w *World) weighSubjects() {
 		return
 	}
 	isComplete := t.NoVerdict == ""
-	s.isEnough = w.hasJudgedResults() || isComplete && (t.Settled || s.hasAlways)
+	hasApplied := slices.ContainsFunc(t.Occasions, func(o Occasion) bool { return o.Progress == Applied })
+	s.isEnough = w.hasJudgedResults() || isComplete && (t.Settled || s.hasAlways || hasApplied)
 	// The other checks hold for as long as nothing happens. So they show nothing if the nodes have failed to work.
 	lacksResults := w.Calls.ReportResults() && !t.hasResults()
 	if !isComplete || lacksResults {
