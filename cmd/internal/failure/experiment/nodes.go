@@ -132,11 +132,18 @@ func (q *inquiry) nodeMessage(step int) *Cause {
 	}
 	first := m.Messages[0]
 	fate := cause.Fates[first.Kind]
+	needed := fate
+	if first.Kind == scenario.Lose.String() && q.failsOnce(variant{scenario: edit.Lossless(q.Scenario, step)}) {
+		needed = "lost or late"
+	}
 	c := &Cause{Kind: Message, Step: step, Change: "without that step"}
-	c.Sentence = fmt.Sprintf("the %s from %s to %s has to be %s", first.Name, first.Machine, first.To, fate)
+	c.Sentence = fmt.Sprintf("the %s from %s to %s has to be %s", first.Name, first.Machine, first.To, needed)
 	if len(m.Messages) > 1 {
-		kinds := strings.Join(cause.NamesOf(m.Messages), " and ")
-		c.Sentence = fmt.Sprintf("%s messages have to be %s, here %d by %q", kinds, fate, len(m.Messages), q.Scenario.Steps[step].Action)
+		subject := strings.Join(cause.NamesOf(m.Messages), " and ") + " messages"
+		if strings.EqualFold(subject, "message messages") { // the name of their type
+			subject = "messages"
+		}
+		c.Sentence = fmt.Sprintf("%s have to be %s, here %d by %q", subject, needed, len(m.Messages), q.Scenario.Steps[step].Action)
 	}
 	c.Places = []Place{placeAt(m.Played, first, fate, fmt.Sprintf("%s, to %s", first.Data, first.To))}
 	return q.confirm(c, variant{q.Scenario, m.Experiment}, q.without(step))

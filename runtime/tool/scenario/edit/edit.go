@@ -89,6 +89,25 @@ func Killed(s *scenario.Scenario, steps ...int) *scenario.Scenario {
 	}, steps...)
 }
 
+// Lossless returns a scenario of nodes in which the messages that a step loses are only late.
+func Lossless(s *scenario.Scenario, step int) *scenario.Scenario {
+	c := s.Clone()
+	switch losing := &c.Steps[step]; losing.Verb {
+	case scenario.Lose:
+		if losing.Verb = scenario.Postpone; losing.Everything { // only a link can keep all
+			losing.Action = scenario.Action{Verb: scenario.Hold, Target: losing.Target, Other: losing.Other, For: scenario.Open}
+		}
+	case scenario.Block:
+		losing.Verb = scenario.Hold
+	case scenario.Partition:
+		losing.Verb = scenario.Hold
+		back := scenario.Step{Relative: true, AtOnce: true, Action: losing.Action}
+		back.Target, back.Other = back.Other, back.Target
+		c.Steps = slices.Insert(c.Steps, step+1, back)
+	}
+	return c
+}
+
 // Delayed returns s with the actions of some steps later by a time. Each of them also delays the steps after it.
 func Delayed(s *scenario.Scenario, by time.Duration, steps ...int) *scenario.Scenario {
 	c := s.Clone()

@@ -22,3 +22,20 @@ func TestWithoutKeepsTheLength(t *testing.T) {
 		t.Errorf("got %v, %v", got.Steps, err)
 	}
 }
+
+func TestLossless(t *testing.T) {
+	for step, want := range map[string]string{
+		"partition a from b c for 1s": "[hold a to b c for 1s hold b c to a for 1s heal]",
+		"lose everything from a to b": "[hold a to b heal]",
+		"block a to b":                "[hold a to b heal]",
+		"lose every Vote from a to b": "[postpone every Vote from a to b heal]",
+	} {
+		s, err := scenario.Parse([]byte("ijongo scenario 2\n" + step + "\nheal"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := Lossless(s, 0); fmt.Sprint(got.Steps) != want || !got.IsValid() {
+			t.Errorf("%s: got %v, want %s", step, got.Steps, want)
+		}
+	}
+}
