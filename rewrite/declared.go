@@ -152,7 +152,7 @@ func (b *blockPlan) planLeftOut(f *file, block change.Block) {
 }
 
 func (b *blockPlan) planUnseenFile(u change.Unseen) {
-	b.planUnseen(token.Position{Filename: u.File, Line: 1, Column: 1}, u.Place, u.Why)
+	b.planUnseen(token.Position{Filename: u.File, Line: max(u.Line, 1), Column: 1}, u.Place, u.Why)
 }
 
 // planUnseen plans a block without a probe. No run reaches it, so the change passes only if the user accepts its place.

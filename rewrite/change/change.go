@@ -27,8 +27,9 @@ type File struct {
 }
 
 // add adds what has changed in a unit of f. Was is its old version, or nil. WasDeclared reports whether the changed files
-// of the package had a name, and embedsChange says that the unit embeds a changed file.
-func (found *File) add(f Source, was *unit, u unit, wasDeclared func(name string) bool, embedsChange bool) {
+// of the package had a name, and hasOtherValue says that the same text may now mean another value, as when it embeds a
+// changed file.
+func (found *File) add(f Source, was *unit, u unit, wasDeclared func(name string) bool, hasOtherValue bool) {
 	var old []Part
 	if was != nil {
 		old = was.parts()
@@ -43,7 +44,7 @@ func (found *File) add(f Source, was *unit, u unit, wasDeclared func(name string
 			if was == nil { // a new name is used only by new code
 				return wasDeclared(name)
 			}
-			return embedsChange || old[0].text != parts[0].text
+			return hasOtherValue || old[0].text != parts[0].text
 		})...)
 	}
 	if was != nil && f.Pkg != nil {

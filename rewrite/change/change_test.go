@@ -301,6 +301,8 @@ func TestDeclarations(t *testing.T) {
 		{"a constant that repeats another", "const (\na = 1\nb\n)", []string{"1", "2"}, "unused a; unused b"},
 		{"a variable that leaves a list", "var a, b = 1, 2", []string{"a, b = 1, 2", "b = 3"}, "unused b"},
 		{"another embedded file", "//go:embed one\nvar a string\nfunc f() { g(a) }", []string{"one", "two"}, "a at [3]"},
+		{"initializers in another order", "var a = next()\nvar b = next()\nfunc f() { g(a) }", []string{"var a", "var b", "var b", "var a"}, "unused b; a at [3]"},
+		{"values in another order", "var a = 1\nvar b = make(T)\nfunc f() { g(a) }", []string{"a = 1", "b = make(T)", "b = make(T)", "a = 1"}, ""},
 		{"the function of a variable", "var f = func() {\na()\n}", []string{"a()", "b()"}, "block 2"},
 	})
 }

@@ -137,16 +137,17 @@ func (c *Comparison) Find(f Source) *File {
 			was, earlier[key] = &list[i], slices.Concat(list[:i], list[i+1:])
 			u = u.with(c.speller(f.Pkg, past.removed, was.file, match(was.locals(), u.locals())))
 		}
-		found.add(f, was, u, func(name string) bool { return past.declared[name] }, embedsChange(u))
+		found.add(f, was, u, func(name string) bool { return past.declared[name] }, embedsChange(u) || past.reordered[key])
 	}
 	return found
 }
 
 // A past is what the changed files of a package had in the base.
 type past struct {
-	units    map[string][]unit // by their keys
-	declared map[string]bool
-	removed  map[string]bool // those of the names that are no longer declared
+	units     map[string][]unit // by their keys
+	declared  map[string]bool
+	removed   map[string]bool // those of the names that are no longer declared
+	reordered map[string]bool // the variables whose initializers call code at another moment now
 }
 
 type pastKey struct {
@@ -161,7 +162,7 @@ func (c *Comparison) pastOf(dir string, tests bool) *past {
 	old, now := c.set.sources(dir, tests)
 	before, _ := globals(old)
 	after, _ := globals(now)
-	p := &past{byKey(old...), map[string]bool{}, map[string]bool{}}
+	p := &past{byKey(old...), map[string]bool{}, map[string]bool{}, reordered(initializers(old), initializers(now), unit.key)}
 	for _, d := range before {
 		p.declared[d.name] = true
 	}

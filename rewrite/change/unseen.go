@@ -22,13 +22,14 @@ type Unseen struct {
 	File  string // absolute; it may be a directory, or may no longer exist
 	Place string // as in kv.sum_amd64.s; the user accepts the change by this name
 	Why   string
+	Line  int // or 0 for the whole file
 }
 
 var notInPlace = regexp.MustCompile(`[^\pL\pN_.]`)
 
 // NewUnseen returns an Unseen whose place has only the characters that the name of a function can have.
 func NewUnseen(file, place, why string) Unseen {
-	return Unseen{file, notInPlace.ReplaceAllString(place, "_"), why}
+	return Unseen{File: file, Place: notInPlace.ReplaceAllString(place, "_"), Why: why}
 }
 
 func (s *Set) addUnseen(file, place, why string) {
@@ -94,6 +95,7 @@ func (s *Set) findUnseenIn(p *golist.Package) {
 		}
 	}
 	old, now := s.sources(p.Dir, false)
+	s.Unseen = append(s.Unseen, changedInitializers(p.Name, old, now)...)
 	count := map[string]int{} // how many more of an effect the new files have
 	for files, n := range map[*[]*source]int{&old: -1, &now: 1} {
 		for _, f := range *files {

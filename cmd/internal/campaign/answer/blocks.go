@@ -53,6 +53,8 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 	switch end := q.Probes[len(q.Probes)-1]; {
 	case a.Broken:
 		a.Reached = max(begun, 1) // a failure of an earlier search is not among the runs
+	case unseen != "" && revision.NamedPlace(b.Place) == "init": // the initializer of a variable
+		b.AtStart, a.Asked = true, false
 	case unseen != "":
 		b.Why, b.Unseen = unseen, true
 	case a.Reached > 0 || s.Code == nil:
