@@ -65,11 +65,7 @@ func (s *search) keep(a wire.Aside) string {
 	if e == nil {
 		return ""
 	}
-	input := e.Input
-	if e.Played != nil && e.Played.Scenario != "" {
-		input = []byte(e.Played.Scenario)
-	}
-	f := s.triage.NewFailure(e.Outcome, engine.Parse(input, s.desc))
+	f := s.triage.NewFailure(e.Outcome, s.inputOf(&e.Outcome))
 	isKnownByPattern := a.Class == wire.Known && a.Why == ""
 	followsKnown := a.Class == wire.Unexamined && len(e.Before) > 0
 	if isKnownByPattern || followsKnown {
@@ -85,17 +81,22 @@ func (s *search) keep(a wire.Aside) string {
 
 // ignoreInReplay sets the -known pattern for replays of f to the given keys, apart from any key that would match f.
 func (s *search) ignoreInReplay(f *folder.Failure, keys []string) {
-	var patterns []string
-	for _, key := range keys {
-		if !strings.Contains(f.Key, key) {
-			patterns = append(patterns, regexp.QuoteMeta(key))
-		}
-	}
-	f.Passes = strings.Join(patterns, "|")
+	f.Passes = patternWithout(f.Key, keys)
 	if f.Steps {
 		f.EditScenario(s.desc, func(c *scenario.Scenario) { c.Build.Known = f.Passes })
 		f.Original = f.Input
 	}
+}
+
+// patternWithout returns a pattern for those of some keys that do not match another one.
+func patternWithout(other string, keys []string) string {
+	var patterns []string
+	for _, key := range keys {
+		if !strings.Contains(other, key) {
+			patterns = append(patterns, regexp.QuoteMeta(key))
+		}
+	}
+	return strings.Join(patterns, "|")
 }
 
 // keepDearest writes the scenarios of the dearest runs, in place of those of an earlier search.

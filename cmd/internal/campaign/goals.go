@@ -22,14 +22,15 @@ import (
 type goals struct {
 	questions []funnel.Question
 	counts    wire.Funnels
-	counter   *funnel.Counter          // for the runs that no worker counts
-	lastHits  map[uint32]uint64        // by bin: those of the runs that have ended their process
-	again     map[string]*wire.Funnels // by the name of a failure: the counts of a run of its stored input
-	nearest   map[string]*answer.Run   // by the name of a question
+	counter   *funnel.Counter           // for the runs that no worker counts
+	lastHits  map[uint32]uint64         // by bin: those of the runs that have ended their process
+	again     map[string]*wire.Funnels  // by the name of a failure: the counts of a run of its stored input
+	nearest   map[string]*answer.Run    // by the name of a question
+	needs     map[answer.KnownRuns]bool // whether the shrunk example of such runs passes all stages
 }
 
 func newGoals(c *Config, d *wire.Description) goals {
-	g := goals{lastHits: map[uint32]uint64{}, again: map[string]*wire.Funnels{}, nearest: map[string]*answer.Run{}}
+	g := goals{lastHits: map[uint32]uint64{}, again: map[string]*wire.Funnels{}, nearest: map[string]*answer.Run{}, needs: map[answer.KnownRuns]bool{}}
 	if c.Near == nil { // or the user's scenario says what to try
 		g.questions = funnel.Questions(c.Goal, d.Items, d.Annotations, d.Places)
 	}
@@ -121,11 +122,7 @@ func (s *search) keepNearest(ctx context.Context) error {
 			continue
 		}
 		best := f.Nearest
-		input, depth := best.Run.Input, funnel.Depth(best.Depth)
-		if p := best.Run.Played; p != nil && p.Scenario != "" {
-			input = []byte(p.Scenario)
-		}
-		run := s.triage.NewFailure(*best.Run, engine.Parse(input, s.desc))
+		run, depth := s.triage.NewFailure(*best.Run, s.inputOf(best.Run)), funnel.Depth(best.Depth)
 		if q.Suspicion != nil && run.Steps && !s.triage.Kind.Servers && depth.Stages() > 0 { // so that a replay marks them
 			stages := scenario.Stages{Suspicion: q.Suspicion.Name, Passed: depth.Stages(), Of: q.Last.Stages()}
 			run.EditScenario(s.desc, func(c *scenario.Scenario) { c.Stages = stages })
@@ -139,11 +136,28 @@ func (s *search) keepNearest(ctx context.Context) error {
 	return nil
 }
 
+// inputOf returns the input that repeats a run of a worker.
+func (s *search) inputOf(o *wire.Outcome) repro.Input {
+	if o.Played != nil && o.Played.Scenario != "" {
+		return engine.Parse([]byte(o.Played.Scenario), s.desc)
+	}
+	return engine.Parse(o.Input, s.desc)
+}
+
 // answers returns those of the search so far. The account may be nil.
 func (s *search) answers(account *wire.Account) []answer.Answer {
-	of := answer.Search{
+	of := s.forAnswers(account)
+	if s.last && len(of.Questions) > 0 {
+		of.Code = &answer.Code{Edges: s.cover.OwnEdges(), Read: s.Source, Lines: s.Lines}
+	}
+	return of.Answers()
+}
+
+func (s *search) forAnswers(account *wire.Account) *answer.Search {
+	of := &answer.Search{
 		Description: s.desc, Questions: s.goals.questions, Counts: s.goals.counts, Nearest: s.goals.nearest, Account: account,
-		Item: func(index int) *cover.Item { return s.cover.OwnItem(index, s.goals.lastHits) },
+		Needs: s.goals.needs,
+		Item:  func(index int) *cover.Item { return s.cover.OwnItem(index, s.goals.lastHits) },
 	}
 	for _, a := range s.aside.counts {
 		if a.Class == wire.Known {
@@ -156,8 +170,5 @@ func (s *search) answers(account *wire.Account) []answer.Answer {
 			File: folder.Relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.InputPath())),
 		})
 	}
-	if s.last && len(of.Questions) > 0 {
-		of.Code = &answer.Code{Edges: s.cover.OwnEdges(), Read: s.Source, Lines: s.Lines}
-	}
-	return of.Answers()
+	return of
 }

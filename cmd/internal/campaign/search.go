@@ -128,6 +128,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		s.fail(s.reportCommitted(confirming))
 		s.fail(s.findNeeds(meter.WithTask(ctx, wire.TaskExamine)))
 		s.fail(s.traceFailures(confirming))
+		s.fail(s.traceKnown(meter.WithTask(ctx, wire.TaskShrink)))
 	}
 	s.ended = s.err == nil
 	s.last = true

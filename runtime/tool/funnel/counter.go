@@ -47,6 +47,8 @@ type tally struct {
 	shared  []uint64    // the due runs of that depth with each trait
 	origins []int       // of those runs
 	best    uint64      // the rank of the nearest run
+
+	shortest map[string]uint64 // by the key of a failure: the rank of its example
 }
 
 // NewCounter returns a counter for questions about the items of a program.
@@ -180,6 +182,7 @@ func (t *tally) countFailures(e *Ending) {
 		f.Stages = max(f.Stages, t.depth.Stages())
 		if hasAllStages {
 			f.Runs++
+			t.keepShortest(f, e)
 		} else {
 			f.Without++
 		}
@@ -197,6 +200,18 @@ func (t *tally) countFailures(e *Ending) {
 	if !isComplete {
 		t.due.Others++
 	}
+}
+
+// keepShortest keeps a failing run that has passed all stages of a suspicion, if it is the shortest with its key so far.
+func (t *tally) keepShortest(f *wire.FailingRuns, e *Ending) {
+	rank := uint64(math.MaxUint32 - uint32(e.Size))
+	if t.Suspicion == nil || e.Keep == nil || rank <= t.shortest[f.Key] {
+		return
+	}
+	if t.shortest == nil {
+		t.shortest = map[string]uint64{}
+	}
+	t.shortest[f.Key], f.Shortest = rank, wire.RankedRun{Rank: rank, Run: e.Keep()}
 }
 
 // countEnding counts how the run has ended, and reports whether it has passed.

@@ -54,6 +54,14 @@ type FailingRuns struct {
 	Stages  int    `sum:"max"` // that the furthest of them has passed
 	Runs    uint64 // those that have passed all stages
 	Without uint64 `json:",omitempty"` // the others
+
+	Shortest RankedRun `json:",omitzero"` // of those that have passed all stages of a suspicion
+}
+
+// A RankedRun is the best of some runs.
+type RankedRun struct {
+	Rank uint64   `json:",string" sum:"rank"`
+	Run  *Outcome `sum:"ranked"` // with its input
 }
 
 // Nearest is the best example of the runs of a funnel.

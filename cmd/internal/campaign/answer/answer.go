@@ -80,6 +80,9 @@ type Search struct {
 	Nearest map[string]*Run // by the name of a question
 	Account *wire.Account   // nil if afl-fuzz has searched
 
+	// Needs says whether the shrunk example of some runs still passes all stages. It lacks those that were not shrunk.
+	Needs map[KnownRuns]bool
+
 	funnels funnelIndex
 }
 

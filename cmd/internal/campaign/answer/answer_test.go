@@ -33,6 +33,10 @@ type runs struct {
 
 // answerTo returns the answer after some runs, each of which a process of its own has counted.
 func answerTo(isNever bool, found []Found, all ...runs) Answer {
+	return searchOf(isNever, found, all...).Answers()[0]
+}
+
+func searchOf(isNever bool, found []Found, all ...runs) *Search {
 	item := ijon.Item{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
 		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: ijon.Info},
 		{Name: "2/2 start"}, {Name: "2/2 not on n", Kind: ijon.Info}, {Name: "2/2 not late", Kind: ijon.Info},
@@ -60,7 +64,7 @@ func answerTo(isNever bool, found []Found, all ...runs) Answer {
 			counts.Add(&s.Counts, c.Take())
 		}
 	}
-	return s.Answers()[0]
+	return &s
 }
 
 func TestHeadline(t *testing.T) {
@@ -81,13 +85,13 @@ func TestHeadline(t *testing.T) {
 		{answerTo(false, nil), "not reached: 0 of 0 runs reached it; none passed stage 1 of 2"},
 		{answerTo(false, nil, runs{3, begins, passes}), "not reached: 0 of 3 runs reached it; 3 passed stage 1 of 2"},
 		{answerTo(false, nil, runs{2, whole, passes}, runs{1, whole, known}, runs{4, nil, passes}), "held: 2 of 7 runs reached it and passed; 1 more met a known failure"},
-		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 were excused or abandoned before their last checks"},
+		{answerTo(false, nil, runs{2, whole, known}, runs{1, whole, excused}), "inconclusive: no run that reached it has passed: 2 met a known failure, 1 were excused, abandoned or not decided"},
 		{answerTo(false, nil, runs{2, whole, fails}), "inconclusive: every run that reached it ended in a known failure, or went past one: 2 of 2 runs"},
 		{answerTo(false, lost, runs{2, whole, passes}, runs{1, whole, fails}), "breaks: a run that reached it fails with lost; 2 others passed"},
 		{answerTo(false, lostAfterShrink, runs{1, whole, fails}), "inconclusive: no run that reached it has passed: 1 failed; a run that had passed 1 of 2 stages fails with lost"},
 		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}, runs{5, begins, passes}), "breaks as known: a run that reached it fails with old; 2 others passed"},
 		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}, runs{5, begins, oldBug}), "held: 2 of 16 runs reached it and passed; 9 more met a known failure"},
-		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}), "held: 2 of 11 runs reached it and passed; 9 more met a known failure"},
+		{answerTo(false, nil, runs{2, whole, passes}, runs{9, whole, oldBug}), "breaks as known: a run that reached it fails with old; 2 others passed"},
 		{answerTo(false, lost, runs{1, whole, passes}, runs{1, begins, fails}), "inconclusive: 1 of 2 runs reached it and passed, but the search has a failure; a run that had passed 1 of 2 stages fails with lost"},
 		{answerTo(false, lost, runs{1, whole, passes}), "inconclusive: 1 of 1 run reached it and passed, but the search has a failure; it is not known how far the run that fails with lost got"},
 		{answerTo(false, nil, runs{1, []uint32{began, dropped, complete}, passes}), "held: 1 of 1 run reached it and passed"},

@@ -5,8 +5,8 @@
 // since their code may have been different. Package verdict has the rule that names an answer.
 //
 // An answer states its bounds (bounds.go): the faults that its passing runs have had after the first stage, and the
-// checks after the last. A failure breaks a goal only if its stored input, which is shrunk, still passes all stages. For
-// a known failure the counts have to show that (known.go).
+// checks after the last. A failure breaks a goal only if its stored input, which is shrunk, still passes all stages. So
+// does a known failure, of which an example is shrunk unless the counts leave no doubt (known.go).
 //
 // For a stage that no run has passed, the bins say which condition was never true. If its line never ran, the edges and
 // the source say which branch has kept the runs from it.

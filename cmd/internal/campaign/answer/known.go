@@ -8,9 +8,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// knownOf returns the keys of the known failures that belong to a suspicion. Such runs are not shrunk, so the counts have
-// to show whether a failure does without the stages.
-func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
+// KnownRuns names the runs that have passed all stages of a suspicion, and have then met a known failure.
+type KnownRuns struct{ Suspicion, Key string }
+
+// knownRuns has the counts that tell whether a known failure belongs to a suspicion.
+type knownRuns struct {
+	wire.FailingRuns
+	complete, others uint64 // the judged runs that have passed all stages, and those that have not
+}
+
+// knownRunsOf returns the counts of each known failure that has followed all stages.
+func (s *Search) knownRunsOf(q *funnel.Question, of *wire.Funnel) (list []knownRuns) {
 	var all []wire.FailingRuns
 	counts.Add(&all, &of.Known)
 	for _, runs := range of.Failures { // the campaign has compared these with a known scenario
@@ -21,7 +29,18 @@ func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
 	}
 	complete := runsFrom(of, q.Last) - min(of.Ends.Excused, runsFrom(of, q.Last))
 	for _, runs := range all {
-		if slices.Contains(s.Known, runs.Key) && needsStages(runs, complete, of.Others) {
+		if runs.Runs > 0 && slices.Contains(s.Known, runs.Key) {
+			list = append(list, knownRuns{runs, complete, of.Others})
+		}
+	}
+	return list
+}
+
+// knownOf returns the keys of the known failures that need the stages of a suspicion.
+func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
+	for _, runs := range s.knownRunsOf(q, of) {
+		needs, wasShrunk := s.Needs[KnownRuns{q.Name, runs.Key}]
+		if needs || runs.surelyNeedStages() || !wasShrunk && runs.mayNeedStages() {
 			keys = append(keys, runs.Key)
 		}
 	}
@@ -29,13 +48,42 @@ func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
 	return keys
 }
 
-// needsStages reports whether a failure comes with the stages of a suspicion. So many judged runs have passed them all,
-// and so many others have not.
-func needsStages(failing wire.FailingRuns, complete, others uint64) bool {
+// A KnownExample is a run that has to be shrunk before its suspicion has an answer.
+type KnownExample struct {
+	KnownRuns
+	Run *wire.Outcome
+}
+
+// DoubtfulKnown returns the examples of the known failures of which the counts do not show that they need the stages. Most
+// runs may have those, and runs with them are longer, so they meet any bug more often.
+func (s *Search) DoubtfulKnown() (list []KnownExample) {
+	s.funnels = funnelIndex{}
+	for i := range s.Questions {
+		q := &s.Questions[i]
+		if q.Suspicion == nil || q.IsCheck() {
+			continue
+		}
+		for _, runs := range s.knownRunsOf(q, s.funnels.countsOf(&s.Counts, q)) {
+			if !runs.surelyNeedStages() && runs.Shortest.Run != nil {
+				list = append(list, KnownExample{KnownRuns{q.Name, runs.Key}, runs.Shortest.Run})
+			}
+		}
+	}
+	return list
+}
+
+// expected returns how many of the other runs would fail if the stages did not matter.
+func (k knownRuns) expected() float64 {
+	return float64(k.Runs) / float64(max(k.complete, 1)) * float64(k.others)
+}
+
+func (k knownRuns) surelyNeedStages() bool {
 	const (
 		timesAsOften = 10 // a check may also fail, now and then, by another bug
 		leastMissing = 3  // if fewer were to be expected among the others, they may lack the failure by chance
 	)
-	expected := float64(failing.Runs) / float64(max(complete, 1)) * float64(others) // if the stages did not matter
-	return expected >= leastMissing && expected >= timesAsOften*float64(failing.Without)
+	return k.expected() >= leastMissing && k.expected() >= timesAsOften*float64(k.Without)
 }
+
+// mayNeedStages reports whether the failure is at least twice as frequent with the stages.
+func (k knownRuns) mayNeedStages() bool { return k.expected() >= 2*float64(k.Without) }

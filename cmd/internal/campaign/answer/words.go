@@ -134,7 +134,7 @@ func (a *Answer) otherEnds(word string) (parts []string) {
 		}
 	}
 	add(a.Ends.Known, "met a known failure")
-	add(a.Ends.Excused, "were excused or abandoned before their last checks")
+	add(a.Ends.Excused, "were excused, abandoned or not decided")
 	add(a.Ends.Dropped, "had too many attempts to follow all")
 	add(a.Ends.Late, "reached it only after a final check had read its data")
 	add(a.Ends.Failed, "failed")
