@@ -54,6 +54,17 @@ type witness struct {
 
 func (w witness) input() repro.Input { return repro.Input{Data: w.data, Scenario: w.Scenario} }
 
+// withOwnStages returns the input with a line "stages" that is true of its run. Shrinking may end before the last
+// records are made, and a fix is judged by that line.
+func (w witness) withOwnStages() repro.Input {
+	if w.Scenario == nil || w.played == nil || w.Stages.Suspicion == "" || w.Stages == scenario.Stages(w.played.Stages) {
+		return w.input()
+	}
+	s := w.Clone()
+	s.Stages = scenario.Stages(w.played.Stages)
+	return repro.InputOf(s)
+}
+
 // minimize lets the search of an engine shrink an input, and returns the last result.
 func minimize(ctx context.Context, h repro.Harness, runs *lab.Lab, in repro.Input, g Goal, search func(*loop) error) (Result, error) {
 	l := &loop{Harness: h, Goal: g, ctx: ctx, lab: runs, left: math.MaxInt, result: Result{Input: in}, smallest: h.Size(in)}
@@ -117,7 +128,7 @@ func (l *loop) inRounds(runs int, round func()) {
 func (l *loop) replace(w witness) {
 	l.credit(l.status.Size - l.Size(w.input()))
 	l.best = w
-	l.publish(w.input(), w.text)
+	l.publish(w.withOwnStages(), w.text)
 }
 
 // publish makes an input the result, and tells the caller. The text is the message of its failure.
