@@ -39,7 +39,11 @@ func OnlyComputes(program string) bool {
 		return false
 	}
 	symbols, err := f.DynamicSymbols()
+	// The linker gives a version to all that glibc defines. A weak symbol without one is a hook that nothing fills, as
+	// zstd has them.
+	hasVersions := slices.ContainsFunc(symbols, func(s elf.Symbol) bool { return s.Version != "" })
 	return err == nil && !slices.ContainsFunc(symbols, func(s elf.Symbol) bool {
-		return s.Section == elf.SHN_UNDEF && !harmlessCalls.MatchString(s.Name)
+		isEmptyHook := hasVersions && s.Version == "" && elf.ST_BIND(s.Info) == elf.STB_WEAK
+		return s.Section == elf.SHN_UNDEF && !isEmptyHook && !harmlessCalls.MatchString(s.Name)
 	})
 }
