@@ -46,7 +46,7 @@ func (c *climber) causeEvent() {
 	stage, server := c.next.Stage, c.eventServer()
 	switch {
 	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
-		c.callOn(server, c.pickOp(c.ops, func(o *op) float64 { return oneIf(stage.MayBeOf(o.Name)) }))
+		c.callOn(server, c.eventOp())
 	case endsFault(*stage) && c.run.faults.end > c.at.Now:
 		c.run.waitUntil(c.run.faults.end)
 	case namesFault(stage):
@@ -71,6 +71,11 @@ func (c *climber) eventServer() int {
 		return server
 	}
 	return max(0, slices.IndexFunc(c.Machines, c.next.Stage.MayBeOn))
+}
+
+// eventOp draws an operation that the next stage may be a request of, or returns nil.
+func (c *climber) eventOp() *op {
+	return c.pickOp(c.ops, func(o *op) float64 { return oneIf(c.next.Stage.MayBeOf(o.Name)) })
 }
 
 // eventFault draws a fault of a server that causes the next stage. It is a wait if the cluster's limits allow none now.

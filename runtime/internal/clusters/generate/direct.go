@@ -38,7 +38,10 @@ func (d *directClimber) play() {
 	d.awaitService()
 	d.resets = true // as in a climb
 	for d.next = d.Table.NextStage(d.plan.Suspicion); d.next != nil; d.next = d.Table.NextStage(d.plan.Suspicion) {
-		if d.approach(); !d.hasPassed() && !d.passNext() {
+		d.approach()
+		// The stage may need further requests. But those would also hide the harm that the run has done without it.
+		mayGoOn := d.back == 0 || d.back > d.at.Now || d.oneIn(2)
+		if !d.hasPassed() && !(mayGoOn && d.passNext()) {
 			break
 		}
 	}
@@ -51,6 +54,8 @@ func (d *directClimber) approach() {
 	case d.back == 0 && namesFault(stage):
 		d.beginLongFault()
 	case d.back > d.at.Now && endsFault(*stage):
+	case d.next.IsRequest() && !d.oneIn(4):
+		d.request()
 	default:
 		d.causeEvent()
 	}
@@ -64,6 +69,13 @@ func (d *directClimber) approach() {
 	}
 	for until := d.at.Now + patience; d.run.going() && d.at.Now < until && !d.hasPassed(); {
 		d.run.waitUntil(min(until, d.at.Now+max(longestFault, patience/16)))
+	}
+}
+
+// request makes the request of the next stage with any arguments, and without the requests that a climber makes before it.
+func (d *directClimber) request() {
+	if o := d.eventOp(); o != nil {
+		d.run.act(d.caller.requestOf(o, d.caller.args.draw(o, d.caller.objectFor(o)), d.eventServer()), harnessActs+o.latency())
 	}
 }
 
