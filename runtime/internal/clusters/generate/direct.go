@@ -72,7 +72,7 @@ func (d *directClimber) approach() {
 	}
 }
 
-// request makes the request of the next stage with any arguments, and without the requests that a climber makes before it.
+// request makes the request of the next stage with any arguments, and without those that a climber makes first.
 func (d *directClimber) request() {
 	if o := d.eventOp(); o != nil {
 		d.run.act(d.caller.requestOf(o, d.caller.args.draw(o, d.caller.objectFor(o)), d.eventServer()), harnessActs+o.latency())
