@@ -2,9 +2,11 @@ package change
 
 import (
 	"go/ast"
+	"go/token"
 	"go/types"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -14,10 +16,11 @@ import (
 // initializers returns the variables of some files that call code, in the order of the source.
 func initializers(files []*source) (list []unit) {
 	for _, s := range files {
-		list = append(list, ordered.Filter(s.units(), func(u unit) bool {
-			spec, ok := u.node.(*ast.ValueSpec)
-			return ok && mentions(spec, mayHaveEffect, false)
-		})...)
+		calls := map[ast.Node]bool{}
+		for decl, spec := range gocode.Specs[*ast.ValueSpec](s.file) {
+			calls[spec] = decl.Tok == token.VAR && slices.ContainsFunc(spec.Values, func(v ast.Expr) bool { return mentions(v, mayHaveEffect, false) })
+		}
+		list = append(list, ordered.Filter(s.units(), func(u unit) bool { return calls[u.node] })...)
 	}
 	return list
 }

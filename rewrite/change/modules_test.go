@@ -86,6 +86,7 @@ func TestBuilds(t *testing.T) {
 		{"a removed initializer", "echo 'var a = fast()' >>m.go; " + commit + "grep -v fast m.go >new; mv new m.go", "m.go m.init: removed a = fast()"},
 		{"a renamed variable", "echo 'var a = fast()' >>m.go; " + commit + "sed 's/var a/var b/' m.go >new; mv new m.go", "m.go"},
 		{"initializers that only compute", "echo 'var a, b, c = make([]byte, 1), (*T)(nil), func() { fast() }' >>m.go", "m.go"},
+		{"conversions in a type and a constant", "echo 'var a [T(8)]byte; const b = T(1)' >>m.go", "m.go"},
 		{"a removed import", "grep -v import m.go >new; mv new m.go", "m.go m.m.go"},
 		{"an unknown directive", "echo //go:other >>m.go", "m.go m.m.go"},
 		{"a link to a changed file", "ln -sf ../two/codec.go one; " + commit + "echo // more >>two/codec.go", "one/codec.go"},

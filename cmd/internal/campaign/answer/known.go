@@ -11,7 +11,7 @@ import (
 // KnownRuns names the runs that have passed all stages of a suspicion, and have then met a known failure.
 type KnownRuns struct{ Suspicion, Key string }
 
-// knownRuns has the counts that tell whether a known failure belongs to a suspicion.
+// knownRuns has the counts that show whether a known failure belongs to a suspicion.
 type knownRuns struct {
 	wire.FailingRuns
 	complete, others uint64 // the judged runs that have passed all stages, and those that have not
