@@ -45,9 +45,9 @@ func (t *Table) NextStage(suspicion string) *Topic {
 }
 
 // HasStage reports whether a suspicion has a stage with some property.
-func (t *Table) HasStage(suspicion string, has func(*ijon.Stage) bool) bool {
+func (t *Table) HasStage(suspicion string, has func(ijon.Stage) bool) bool {
 	return slices.ContainsFunc(t.topics, func(topic *Topic) bool {
-		return topic.Stage != nil && topic.Suspicion == suspicion && has(topic.Stage)
+		return topic.Stage != nil && topic.Suspicion == suspicion && has(*topic.Stage)
 	})
 }
 

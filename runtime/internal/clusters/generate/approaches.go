@@ -7,6 +7,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -28,28 +29,15 @@ var approaches = []struct {
 	{0.5, func(c *climber) { c.playEpisode(c.composer.newEpisode()) }},
 }
 
-// eventVerbs has the faults that cause each event, at their beginning or their end.
-var eventVerbs = map[ijon.ID][]scenario.Verb{
-	ijon.PlaceCrash:     {scenario.Kill, scenario.Stop, scenario.PowerCut},
-	ijon.PlacePowerCut:  {scenario.PowerCut},
-	ijon.PlaceStart:     {scenario.Kill, scenario.Stop, scenario.PowerCut},
-	ijon.PlacePartition: {scenario.Partition},
-	ijon.PlaceHeal:      {scenario.Partition},
-}
-
-func namesFault(s *ijon.Stage) bool { return eventVerbs[s.Place] != nil }
-
-func endsFault(s ijon.Stage) bool { return s.Place == ijon.PlaceStart || s.Place == ijon.PlaceHeal }
-
 // causeEvent makes the request or the fault that the next stage names.
 func (c *climber) causeEvent() {
 	stage, server := c.next.Stage, c.eventServer()
 	switch {
 	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
 		c.callOn(server, c.eventOp())
-	case endsFault(*stage) && c.run.faults.end > c.at.Now:
+	case trial.EndsFault(*stage) && c.run.faults.end > c.at.Now:
 		c.run.waitUntil(c.run.faults.end)
-	case namesFault(stage):
+	case trial.NamesFault(*stage):
 		a := c.eventFault(server)
 		if a.Verb == scenario.Wait {
 			return
@@ -80,7 +68,7 @@ func (c *climber) eventOp() *op {
 
 // eventFault draws a fault of a server that causes the next stage. It is a wait if the cluster's limits allow none now.
 func (c *climber) eventFault(server int) scenario.Action {
-	verbs := eventVerbs[c.next.Stage.Place]
+	verbs := trial.Causes(*c.next.Stage)
 	return c.run.faults.timedFault(server, func(w *way) float64 { return oneIf(slices.Contains(verbs, w.verb)) * isAway(w) })
 }
 
@@ -96,7 +84,7 @@ func (c *climber) mayLoseMachine() bool {
 
 // eventLength draws how long the fault of the next stage lasts. It is long if later stages have to come before its end.
 func (c *climber) eventLength() time.Duration {
-	if then := c.next.After; then != nil && slices.ContainsFunc(then.Stage.Unless, endsFault) {
+	if then := c.next.After; then != nil && slices.ContainsFunc(then.Stage.Unless, trial.EndsFault) {
 		return c.between(longestOrdinary/4, 2*longestOrdinary)
 	}
 	return c.between(longestFault/2, longestOrdinary/2)
@@ -128,7 +116,7 @@ func (c *climber) wait() {
 	if timer := c.caller.untilTimer(c.stageServer()); timer > 0 && c.oneIn(2) {
 		until = c.at.Now + timer - c.between(timer/256, timer/2)*time.Duration(c.oneOf(0, 1))
 	}
-	if end := c.run.faults.disturbed; end > c.at.Now && !slices.ContainsFunc(c.next.Stage.Unless, endsFault) && !c.oneIn(4) {
+	if end := c.run.faults.disturbed; end > c.at.Now && !slices.ContainsFunc(c.next.Stage.Unless, trial.EndsFault) && !c.oneIn(4) {
 		until = end + c.between(time.Millisecond, longestFault)
 	}
 	for c.run.going() && c.at.Now < until && !c.hasPassed() {

@@ -24,7 +24,9 @@ type directClimber struct {
 }
 
 // CanBeDirect reports whether there are direct trials of a suspicion.
-func CanBeDirect(t *feature.Table, suspicion string) bool { return t.HasStage(suspicion, namesFault) }
+func CanBeDirect(t *feature.Table, suspicion string) bool {
+	return t.HasStage(suspicion, trial.NamesFault)
+}
 
 func directPlan(order trial.Order) *Plan {
 	play := func(r *run) {
@@ -51,9 +53,9 @@ func (d *directClimber) play() {
 // approach causes the next stage if that is an event, and waits for it.
 func (d *directClimber) approach() {
 	switch stage := d.next.Stage; {
-	case d.back == 0 && namesFault(stage):
+	case d.back == 0 && trial.NamesFault(*stage):
 		d.beginLongFault()
-	case d.back > d.at.Now && endsFault(*stage):
+	case d.back > d.at.Now && trial.EndsFault(*stage):
 	case d.next.IsRequest() && !d.oneIn(4):
 		d.request()
 	default:
@@ -84,8 +86,8 @@ func (d *directClimber) endsLongFault() bool {
 	if d.back <= d.at.Now {
 		return false
 	}
-	for later := d.next.After; later != nil && !endsFault(*d.next.Stage); later = later.After {
-		if endsFault(*later.Stage) {
+	for later := d.next.After; later != nil && !trial.EndsFault(*d.next.Stage); later = later.After {
+		if trial.EndsFault(*later.Stage) {
 			return false
 		}
 	}

@@ -22,5 +22,5 @@
 //
 // A base is a poor start for some bugs, because its other requests use up the state that the bug needs, or repair the
 // damage. So if the stages of a suspicion name a fault, its first six trials and half of the further ones are direct.
-// They begin anew, and have only the faults and requests that the stages name.
+// They do without a base, and have only the faults and requests that the stages name.
 package trial

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A director takes the steps of a direct trial, which causes only what the stages of a suspicion name.
@@ -23,21 +23,11 @@ type director struct {
 	outlastFault func() bool
 }
 
-// eventFaults has the kind of fault that causes each event, at its beginning or its end.
-var eventFaults = map[ijon.ID]scenario.Verb{
-	ijon.PlaceCrash: scenario.Kill, ijon.PlacePowerCut: scenario.PowerCut, ijon.PlaceStart: scenario.Kill,
-	ijon.PlacePartition: scenario.Partition, ijon.PlaceHeal: scenario.Partition,
-}
-
-func namesFault(s ijon.Stage) bool { _, ok := eventFaults[s.Place]; return ok }
-
-func endsFault(s ijon.Stage) bool { return s.Place == ijon.PlaceStart || s.Place == ijon.PlaceHeal }
-
 // beDirect makes r a direct trial, with the settings of its base. It returns nil if the stages name no fault.
 func (r *Run) beDirect() *Run {
 	all := ijon.Run{}.Suspicions()
 	i := slices.IndexFunc(all, func(s *ijon.Suspicion) bool { return s.Name == r.order.Direct })
-	if i < 0 || !slices.ContainsFunc(all[i].Stages, namesFault) {
+	if i < 0 || !slices.ContainsFunc(all[i].Stages, trial.NamesFault) {
 		return nil
 	}
 	d := &director{Run: r, suspicion: i, stages: all[i].Stages, node: -1}
@@ -61,14 +51,14 @@ func (d *director) approach() bool {
 	}
 	stage, isInFault := d.stages[d.passed], d.back > d.world.Waited()
 	// A stage in the code may need the fault to last, unless a later stage waits for its end.
-	needsEnd := endsFault(stage) || d.attempts >= waits && !slices.ContainsFunc(d.stages[d.passed:], endsFault)
+	needsEnd := trial.EndsFault(stage) || d.attempts >= waits && !slices.ContainsFunc(d.stages[d.passed:], trial.EndsFault)
 	if isInFault && needsEnd && !d.outlastFault() {
 		return false
 	}
 	switch d.attempts++; {
 	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
 		d.request(&stage)
-	case namesFault(stage) && !isInFault:
+	case trial.NamesFault(stage) && !isInFault:
 		d.beginFault(&stage)
 	case d.attempts > waits:
 		d.call()
@@ -116,7 +106,7 @@ func (d *director) beginFault(stage *ijon.Stage) {
 	if d.back == 0 {
 		lasts = d.order.Lasts
 	}
-	if s, ok := d.fault(eventFaults[stage.Place].String(), d.nodeFor(stage, d.all()), lasts); ok {
+	if s, ok := d.fault(trial.Causes(*stage)[0].String(), d.nodeFor(stage, d.all()), lasts); ok {
 		d.add(s)
 		d.back = d.world.Waited() + lasts
 	}
