@@ -96,7 +96,5 @@ func (t *knownTrace) hasStages(ctx context.Context, input []byte) (bool, error) 
 	if err != nil {
 		return false, err
 	}
-	counted := t.goals.countsOf(&o, funnel.Ending{}).ByName()[t.example.Suspicion]
-	i := slices.IndexFunc(t.goals.questions, func(q funnel.Question) bool { return q.Name == t.example.Suspicion })
-	return slices.ContainsFunc(counted.Levels, func(l wire.Level) bool { return funnel.Depth(l.Depth) >= t.goals.questions[i].Last }), nil
+	return t.forAnswers(nil).PassesAllStages(t.example.Suspicion, t.goals.countsOf(&o, funnel.Ending{})), nil
 }

@@ -11,14 +11,14 @@ import (
 // KnownRuns names the runs that have passed all stages of a suspicion, and have then met a known failure.
 type KnownRuns struct{ Suspicion, Key string }
 
-// knownRuns has the counts that show whether a known failure belongs to a suspicion.
-type knownRuns struct {
+// evidence has the counts that show whether a known failure belongs to a suspicion.
+type evidence struct {
 	wire.FailingRuns
 	complete, others uint64 // the judged runs that have passed all stages, and those that have not
 }
 
-// knownRunsOf returns the counts of each known failure that has followed all stages.
-func (s *Search) knownRunsOf(q *funnel.Question, of *wire.Funnel) (list []knownRuns) {
+// evidenceOf returns the counts of each known failure that has followed all stages.
+func (s *Search) evidenceOf(q *funnel.Question, of *wire.Funnel) (list []evidence) {
 	var all []wire.FailingRuns
 	counts.Add(&all, &of.Known)
 	for _, runs := range of.Failures { // the campaign has compared these with a known scenario
@@ -30,7 +30,7 @@ func (s *Search) knownRunsOf(q *funnel.Question, of *wire.Funnel) (list []knownR
 	complete := runsFrom(of, q.Last) - min(of.Ends.Excused, runsFrom(of, q.Last))
 	for _, runs := range all {
 		if runs.Runs > 0 && slices.Contains(s.Known, runs.Key) {
-			list = append(list, knownRuns{runs, complete, of.Others})
+			list = append(list, evidence{runs, complete, of.Others})
 		}
 	}
 	return list
@@ -38,7 +38,7 @@ func (s *Search) knownRunsOf(q *funnel.Question, of *wire.Funnel) (list []knownR
 
 // knownOf returns the keys of the known failures that need the stages of a suspicion.
 func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
-	for _, runs := range s.knownRunsOf(q, of) {
+	for _, runs := range s.evidenceOf(q, of) {
 		needs, wasShrunk := s.Needs[KnownRuns{q.Name, runs.Key}]
 		if needs || runs.surelyNeedStages() || !wasShrunk && runs.mayNeedStages() {
 			keys = append(keys, runs.Key)
@@ -63,7 +63,7 @@ func (s *Search) DoubtfulKnown() (list []KnownExample) {
 		if q.Suspicion == nil || q.IsCheck() {
 			continue
 		}
-		for _, runs := range s.knownRunsOf(q, s.funnels.countsOf(&s.Counts, q)) {
+		for _, runs := range s.evidenceOf(q, s.funnels.countsOf(&s.Counts, q)) {
 			if !runs.surelyNeedStages() && runs.Shortest.Run != nil {
 				list = append(list, KnownExample{KnownRuns{q.Name, runs.Key}, runs.Shortest.Run})
 			}
@@ -73,17 +73,17 @@ func (s *Search) DoubtfulKnown() (list []KnownExample) {
 }
 
 // expected returns how many of the other runs would fail if the stages did not matter.
-func (k knownRuns) expected() float64 {
-	return float64(k.Runs) / float64(max(k.complete, 1)) * float64(k.others)
+func (e evidence) expected() float64 {
+	return float64(e.Runs) / float64(max(e.complete, 1)) * float64(e.others)
 }
 
-func (k knownRuns) surelyNeedStages() bool {
+func (e evidence) surelyNeedStages() bool {
 	const (
 		timesAsOften = 10 // a check may also fail, now and then, by another bug
 		leastMissing = 3  // if fewer were to be expected among the others, they may lack the failure by chance
 	)
-	return k.expected() >= leastMissing && k.expected() >= timesAsOften*float64(k.Without)
+	return e.expected() >= leastMissing && e.expected() >= timesAsOften*float64(e.Without)
 }
 
 // mayNeedStages reports whether the failure is at least twice as frequent with the stages.
-func (k knownRuns) mayNeedStages() bool { return k.expected() >= 2*float64(k.Without) }
+func (e evidence) mayNeedStages() bool { return e.expected() >= 2*float64(e.Without) }

@@ -37,7 +37,7 @@ func TestWhatTheCountsShowOfAKnownFailure(t *testing.T) {
 		{"nearly every run has the stages", 1, 0, 36, 2, false, true},
 		{"every run has the stages", 50, 0, 100, 0, false, true},
 	} {
-		k := knownRuns{wire.FailingRuns{Runs: c.with, Without: c.without}, c.complete, c.others}
+		k := evidence{wire.FailingRuns{Runs: c.with, Without: c.without}, c.complete, c.others}
 		if surely, may := k.surelyNeedStages(), k.mayNeedStages(); surely != c.surely || may != c.may {
 			t.Errorf("%s: got %v and %v, want %v and %v", c.name, surely, may, c.surely, c.may)
 		}
