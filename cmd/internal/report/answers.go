@@ -45,8 +45,8 @@ func addAnswers(d *doc.Document, p *progress.Progress, dir string, isCutShort bo
 			reason = reason.Plus(": %s", doc.Code(near(dir, breaking[0].File)))
 		}
 		var bounds []string
-		if a.Answer == verdict.Held && p.Goal == "" { // or else its funnel has them
-			bounds = a.BoundLines()
+		if !a.Goal.IsOpen() && p.Goal == "" { // or else its funnel has them
+			bounds = answer.BoundsOf(a.Goal)
 		}
 		if d.Markdown {
 			d.Item("%s: **%s**, %s%s", doc.Code(a.Name), a.Answer, reason, doc.If(bounds != nil, "; %s", doc.Words(strings.Join(bounds, "; "))))
@@ -89,7 +89,7 @@ func addFunnel(d *doc.Document, a *answer.Answer, dir string) {
 	for _, m := range a.Missed {
 		lines = append(lines, doc.F("%s%s: %s", m.Text, doc.If(m.Pos != "", " at %s", m.Pos), m.Why))
 	}
-	for _, line := range a.BoundLines() {
+	for _, line := range answer.BoundsOf(a.Goal) {
 		lines = append(lines, doc.F("%s", line))
 	}
 	if text := a.SharedText(); text != "" {

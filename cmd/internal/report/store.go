@@ -135,9 +135,6 @@ func (s *Store) facts(d *doc.Document) {
 	for _, g := range s.Goals {
 		d.Fact("goal", "%s: %s%s", doc.Name(g.Name), g.Answer(),
 			doc.If(g.Reached > 0, "; %s reached it, and %d of them passed%s", plural.Of(g.Reached, "run"), g.Passed, answer.WaysOf(g)))
-		if g.Answer() != verdict.Held && g.Answer() != verdict.Undecided {
-			continue
-		}
 		for _, line := range answer.BoundsOf(g) {
 			d.Fact("goal", "%s: %s", doc.Name(g.Name), doc.Words(line))
 		}

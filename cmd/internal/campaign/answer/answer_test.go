@@ -155,8 +155,20 @@ func TestBoundsInWords(t *testing.T) {
 faults after the first stage: partition up to 4s
 tried without an effect, or only in excused runs: lose
 checks after the last stage: "equal" in 3 runs`
-	if got := a.Headline() + "\n" + strings.Join(a.BoundLines(), "\n"); got != want {
+	if got := a.Headline() + "\n" + strings.Join(BoundsOf(a.Goal), "\n"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestOnlyAGoalThatBreaksHasNoBounds(t *testing.T) {
+	for _, c := range []struct {
+		goal  verdict.Goal
+		lines int
+	}{{verdict.Goal{}, 2}, {verdict.Goal{BrokenAsKnown: true}, 2}, {verdict.Goal{Broken: true}, 0}} {
+		c.goal.Reached, c.goal.Passed, c.goal.Ways = 3, 2, 2
+		if got := BoundsOf(c.goal); len(got) != c.lines {
+			t.Errorf("%s: got %q, want %d lines", c.goal.Answer(), got, c.lines)
+		}
 	}
 }
 

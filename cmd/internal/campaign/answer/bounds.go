@@ -24,9 +24,10 @@ func sortBounds(b verdict.Bounds) verdict.Bounds {
 	return b
 }
 
-// BoundsOf returns some lines on what the passing runs of a goal have had. There are none for a plain fuzz function.
+// BoundsOf returns some lines on what the passing runs of a goal have had. There are none for a plain fuzz function,
+// or if the goal breaks. One that breaks as known has them, because its exit code says that no further bug was found.
 func BoundsOf(g verdict.Goal) (lines []string) {
-	if g.Passed == 0 || g.Ways == 0 {
+	if g.Passed == 0 || g.Ways == 0 || g.Answer() == verdict.Breaks {
 		return nil
 	}
 	b := sortBounds(g.Bounds)
@@ -54,14 +55,6 @@ func BoundsOf(g verdict.Goal) (lines []string) {
 		}
 	}
 	return append(lines, "checks after the last stage: "+cmp.Or(strings.Join(checks, ", "), "only those in the code, such as annotations and panics"))
-}
-
-// BoundLines returns the lines of [BoundsOf] for an answer that has held, or has passing runs that are not enough.
-func (a *Answer) BoundLines() []string {
-	if a.Answer != verdict.Held && a.Answer != verdict.Undecided {
-		return nil
-	}
-	return BoundsOf(a.Goal)
 }
 
 // rounded leaves a duration about three digits.
