@@ -96,5 +96,5 @@ func (t *knownTrace) hasStages(ctx context.Context, input []byte) (bool, error) 
 	if err != nil {
 		return false, err
 	}
-	return t.forAnswers(nil).PassesAllStages(t.example.Suspicion, t.goals.countsOf(&o, funnel.Ending{})), nil
+	return t.example.HasAllStages(t.goals.countsOf(&o, funnel.Ending{})), nil
 }

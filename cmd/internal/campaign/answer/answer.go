@@ -166,12 +166,6 @@ func runsFrom(counts *wire.Funnel, depth funnel.Depth) (runs uint64) {
 	return runs
 }
 
-// PassesAllStages reports whether one of some runs has passed the last stage of the suspicion with a name.
-func (s *Search) PassesAllStages(suspicion string, runs *wire.Funnels) bool {
-	q := ordered.Find(s.Questions, func(q funnel.Question) bool { return q.Name == suspicion })
-	return runsFrom(funnelIndex{}.countsOf(runs, &q), q.Last) > 0
-}
-
 // failure says how far the runs with a failure had got: those of the search, and that of its stored input.
 func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) Failure {
 	f := Failure{Name: found.Name, Key: found.Keys[0], File: found.File}

@@ -51,7 +51,13 @@ func (s *Search) knownOf(q *funnel.Question, of *wire.Funnel) (keys []string) {
 // A KnownExample is a run that has to be shrunk before its suspicion has an answer.
 type KnownExample struct {
 	KnownRuns
-	Run *wire.Outcome
+	Run      *wire.Outcome
+	question *funnel.Question
+}
+
+// HasAllStages reports whether one of some counted runs has passed the last stage of the example's suspicion.
+func (e KnownExample) HasAllStages(runs *wire.Funnels) bool {
+	return runsFrom(funnelIndex{}.countsOf(runs, e.question), e.question.Last) > 0
 }
 
 // DoubtfulKnown returns the examples of the known failures of which the counts do not show that they need the stages. Most
@@ -65,7 +71,7 @@ func (s *Search) DoubtfulKnown() (list []KnownExample) {
 		}
 		for _, runs := range s.evidenceOf(q, s.funnels.countsOf(&s.Counts, q)) {
 			if !runs.surelyNeedStages() && runs.Shortest.Run != nil {
-				list = append(list, KnownExample{KnownRuns{q.Name, runs.Key}, runs.Shortest.Run})
+				list = append(list, KnownExample{KnownRuns{q.Name, runs.Key}, runs.Shortest.Run, q})
 			}
 		}
 	}
