@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Directive is one annotation as written: VERB [NAME =] ARG {, ARG} {; CLAUSE}.
@@ -22,7 +22,7 @@ type Directive struct {
 	Until *Expr  // retires a slot; nil when absent
 	At    At
 
-	ijon.Clauses
+	probe.Clauses
 	Cap  int  // most distinct values before a set only observes; 0 when absent
 	Pure bool // the calls in the expressions only read: the user vouches
 
@@ -43,8 +43,8 @@ type Directive struct {
 
 	Unusual *Unusual // of a buggify
 
-	Within   time.Duration // of an eventually
-	Survives ijon.Survival // of an eventually
+	Within   time.Duration  // of an eventually
+	Survives probe.Survival // of an eventually
 
 	argOff              int // offset after the verb
 	atOff, ifOff, byOff int // offsets of clauses

@@ -3,7 +3,7 @@ package annot
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Implication reports whether v is part of a bounded implication: its antecedent, its consequent,
@@ -27,10 +27,10 @@ func (p *parser) within(c *clauseRule, rest segment) time.Duration {
 }
 
 // survives parses the clause survives partition|crash.
-func (p *parser) survives(c *clauseRule, rest segment) ijon.Survival {
+func (p *parser) survives(c *clauseRule, rest segment) probe.Survival {
 	s := trim(p.src, rest.span)
-	what := ijon.Survival(p.text(s))
-	if what != ijon.SurvivesPartition && what != ijon.SurvivesCrash {
+	what := probe.Survival(p.text(s))
+	if what != probe.SurvivesPartition && what != probe.SurvivesCrash {
 		p.errorf(s.lo, "write "+c.form+"; crash includes partition", "clause survives needs partition or crash")
 	}
 	return what

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Suspicion is a seq that belongs to no group. Its stages are places: annotations, or events of the world.
@@ -85,8 +85,8 @@ func (p *parser) stages(s *Suspicion, parts []segment, ops []SeqOp) {
 			p.errorf(p.start(part), "write the stages between which it must not happen", "a seq of places cannot begin or end with !")
 		case stage.Forbidden && stage.Score != nil:
 			p.fault(stage.Score.Pos, "move it to a stage without !", "a stage that must not happen takes no %s", stage.Extreme)
-		case !stage.Forbidden && required == ijon.MaxStages+1:
-			p.fault(stage.Pos, "leave out those that are easy to reach", "a seq of places has at most %d stages", ijon.MaxStages)
+		case !stage.Forbidden && required == probe.MaxStages+1:
+			p.fault(stage.Pos, "leave out those that are easy to reach", "a seq of places has at most %d stages", probe.MaxStages)
 		}
 		s.Stages = append(s.Stages, stage)
 	}
@@ -182,14 +182,14 @@ type SidecarSuspicion struct {
 	Package string // of the package line above it; empty without one
 }
 
-// SurplusSuspicion returns the error for the first suspicion beyond [ijon.MaxSuspicions].
+// SurplusSuspicion returns the error for the first suspicion beyond [probe.MaxSuspicions].
 func SurplusSuspicion(pos token.Position) *Error {
-	return ErrorAt(pos, "remove some, or divide them among several harnesses", "the program has more than %d suspicions", ijon.MaxSuspicions)
+	return ErrorAt(pos, "remove some, or divide them among several harnesses", "the program has more than %d suspicions", probe.MaxSuspicions)
 }
 
 // suspicion parses a seq line. It spends no time on those that are too many.
 func (p *sidecarParser) suspicion(s span) {
-	if len(p.sidecar.Suspicions) == ijon.MaxSuspicions {
+	if len(p.sidecar.Suspicions) == probe.MaxSuspicions {
 		if p.sidecar.Surplus == nil {
 			p.sidecar.Surplus = SurplusSuspicion(p.position(s.lo))
 			p.errs = append(p.errs, p.sidecar.Surplus)

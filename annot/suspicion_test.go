@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestSurplusSuspicionsAreOneError(t *testing.T) {
 	const line = "seq s: start on n ~> crash on n\n"
-	most := "ijon 1\n" + strings.Repeat(line, ijon.MaxSuspicions)
-	if s, errs := annot.ParseSidecar("many.ijon", []byte(most)); len(errs) > 0 || len(s.Suspicions) != ijon.MaxSuspicions {
+	most := "ijon 1\n" + strings.Repeat(line, probe.MaxSuspicions)
+	if s, errs := annot.ParseSidecar("many.ijon", []byte(most)); len(errs) > 0 || len(s.Suspicions) != probe.MaxSuspicions {
 		t.Errorf("got %d suspicions and the errors %v", len(s.Suspicions), errs)
 	}
 	const want = "many.ijon:7002:1: the program has more than 7000 suspicions (remove some, or divide them among several harnesses)"

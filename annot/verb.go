@@ -1,8 +1,8 @@
 package annot
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Verb is the kind of an annotation.
@@ -79,7 +79,7 @@ var verbs = []verbRule{
 	{StrDist, "[NAME =] A, B", 2, 2, "", "keeps the run in which A and B have the longest common prefix"},
 	{StackMax, "[NAME =] X", 1, 1, byStack, "is like `max`, with a record for each call stack"},
 	{StackMin, "[NAME =] X", 1, 1, byStack, "is like `min`, with a record for each call stack"},
-	{Cover, "NAME [= X {, Y}]", 1, ijon.MaxValues, byName, "names a place in the code, which reports count and at which the search injects faults. Only [suspicions](suspicions.md) see the values"},
+	{Cover, "NAME [= X {, Y}]", 1, probe.MaxValues, byName, "names a place in the code, which reports count and at which the search injects faults. Only [suspicions](suspicions.md) see the values"},
 	{Always, "[NAME =] COND", 1, 1, byName, "fails the run if COND is false, and shows the operands of COND"},
 	{Agree, "[NAME =] X {, Y}", 1, many, "", "fails the run if X has two values for the same `by` key, and shows both"},
 	{Eventually, "NAME ; within DURATION", 0, 0, "", "opens an obligation: the run fails unless a `fulfill` follows in time"},

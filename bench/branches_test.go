@@ -13,8 +13,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -88,7 +88,7 @@ func isSameRun(a, b wire.Outcome) bool {
 //	runs 10 to 19: A B + two events, where A B was run 9
 //	runs 20 to 29: A B C + two events
 //	run  30:       a new prefix
-func randomBranches(t *testing.T, target process.Target, layout ijon.Layout, n int) (branches []branch) {
+func randomBranches(t *testing.T, target process.Target, layout probe.Layout, n int) (branches []branch) {
 	const (
 		newEvents     = 2
 		restartEvery  = 30 // runs

@@ -14,8 +14,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -142,7 +142,7 @@ func timeRuns(ctx context.Context, runner *process.Runner, inputs iter.Seq[[]byt
 
 // randomSchedules returns n schedules of up to 40 faults, or up to 400 events of a cluster that goes step by step.
 func randomSchedules(l wire.Layout, n int) iter.Seq[[]byte] {
-	layout := ijon.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
+	layout := probe.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
 	longest := 40
 	if !l.IsCluster() {
 		longest = 400

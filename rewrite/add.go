@@ -208,7 +208,7 @@ func mustLoad(path string) bool {
 // refusedImport says why a file of p cannot import a package, or "".
 func refusedImport(p *pkg, path string, loaded map[string]*packages.Package) string {
 	if !mustLoad(path) {
-		if path == "C" || path == module.Runtime {
+		if path == "C" || path == module.Runtime || path == module.Probe {
 			return ""
 		}
 		return path + " is not part of the copy"

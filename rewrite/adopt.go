@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // planAdopted makes annotations of what the code says to other tools. That was not written for
@@ -28,9 +28,9 @@ func (prog *program) planAdopted() {
 
 // An adoption is a comment or call that is to become an annotation.
 type adoption struct {
-	ijon.Annotation // Verb, Name, From and Clauses
-	pos             token.Position
-	leftOut         string // why it cannot
+	probe.Annotation // Verb, Name, From and Clauses
+	pos              token.Position
+	leftOut          string // why it cannot
 }
 
 // adopt lists an adoption, and returns the ID of its annotation unless it is left out. Those of
@@ -67,7 +67,7 @@ func (prog *program) adopt(f *file, a adoption) (id string, ok bool) {
 
 func (prog *program) planGofail(f *file) {
 	for _, fp := range annot.Failpoints(prog.Fset, f.ast, f.Src) {
-		place := ijon.Annotation{Verb: ijon.VerbPlace, Name: fp.Name, From: ijon.FromGofail}
+		place := probe.Annotation{Verb: probe.VerbPlace, Name: fp.Name, From: probe.FromGofail}
 		if id, ok := prog.adopt(f, adoption{place, fp.Pos, fp.LeftOut}); ok {
 			f.Insert(fp.Offset, f.pkg.Use("place")+"("+id+"); ")
 		}
@@ -85,7 +85,7 @@ func (prog *program) planFailpoints(f *file) {
 		if !slices.Contains([]string{"Inject", "InjectContext", "InjectCall"}, u.fn.Name()) {
 			continue
 		}
-		place := adoption{ijon.Annotation{Verb: ijon.VerbPlace, From: ijon.FromFailpoint}, prog.position(f, u.node), u.unusable(f)}
+		place := adoption{probe.Annotation{Verb: probe.VerbPlace, From: probe.FromFailpoint}, prog.position(f, u.node), u.unusable(f)}
 		if place.leftOut == "" {
 			if place.Name = gocode.ConstantString(f.pkg.TypesInfo, u.stringArgument()); place.Name == "" {
 				place.leftOut = "its name is not a constant"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // annotations gives the annotations of a program their IDs.
@@ -66,8 +66,8 @@ var generatedReceiver = regexp.MustCompile(`\bijongo[0-9]*_it\.`)
 // Register gives the directive its annotation: a new one, or for a NAME that
 // is known the same one.
 func (at origin) Register(d *annot.Directive, k expr.Kind, p expr.Passage) (int, *annot.Error) {
-	a := at.annotation(d, ijon.Verb(d.Verb))
-	a.Kind, a.Expr, a.Cap, a.Clauses = ijon.NumKind(k), d.Text, d.Cap, d.Clauses
+	a := at.annotation(d, probe.Verb(d.Verb))
+	a.Kind, a.Expr, a.Cap, a.Clauses = probe.NumKind(k), d.Text, d.Cap, d.Clauses
 	a.Until, a.Pos, a.meaning = d.Until != nil, []string{at.pos}, meaning(d, k)
 	a.Code = at.code
 	for _, v := range p.Values {
@@ -106,7 +106,7 @@ func (l *annotations) room(d *annot.Directive) *annot.Error {
 
 // annotation has what a directive says about itself or, if it is an action, about its
 // state.
-func (at origin) annotation(d *annot.Directive, v ijon.Verb) *annotation {
+func (at origin) annotation(d *annot.Directive, v probe.Verb) *annotation {
 	a := &annotation{first: d.Pos, isNamed: token.IsIdentifier(d.Name), pkg: at.pkg}
 	a.Verb, a.Name, a.Key, a.Package = v, d.Name, stateKey(at.pkg.PkgPath, d.Name), at.pkg.PkgPath
 	return a
@@ -120,7 +120,7 @@ func (l *annotations) add(a *annotation) int {
 
 // again adds a place to an annotation that is known.
 func (a *annotation) again(b *annotation, name string) *annot.Error {
-	if len(a.Pos) == 0 && b.Verb == ijon.VerbState { // so far an action named it
+	if len(a.Pos) == 0 && b.Verb == probe.VerbState { // so far an action named it
 		b.id = a.id
 		*a = *b
 		return nil
@@ -150,7 +150,7 @@ func (a *annotation) again(b *annotation, name string) *annot.Error {
 func (at origin) Stepped(d *annot.Directive) int {
 	id, ok := at.ids[stateKey(at.pkg.PkgPath, d.Name)]
 	if !ok {
-		id = at.add(at.annotation(d, ijon.VerbState))
+		id = at.add(at.annotation(d, probe.VerbState))
 	}
 	at.actions = append(at.actions, actionOf{id, d})
 	return id
@@ -160,7 +160,7 @@ func (at origin) Stepped(d *annot.Directive) int {
 func (l *annotations) checkActions() (errs annot.Errors) {
 	for _, a := range l.actions {
 		switch g := l.list[a.state]; {
-		case g.Verb != ijon.VerbState:
+		case g.Verb != probe.VerbState:
 			errs = append(errs, annot.ErrorAt(a.Pos, "give the action the name of a state",
 				"%s is not a state: %s at %s", a.Name, g.Expr, g.first))
 		case len(g.Pos) == 0:

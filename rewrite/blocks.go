@@ -6,10 +6,10 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/change"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-// This file plans the probes by which a search counts the runs that reach each changed block; see [ijon.BlockProbe].
+// This file plans the probes by which a search counts the runs that reach each changed block; see [probe.BlockProbe].
 
 // A changedBlock is what the probes of one block have in common.
 type changedBlock struct {
@@ -45,7 +45,7 @@ func (b *blockPlan) planFile(f changedFile) error {
 		end := changed.Start
 		if changed.First != changed.Last {
 			end = changed.End
-			if err := b.prog.planProbe(f.file, block, changed.First, changed.Start, ijon.BlockBegins); err != nil {
+			if err := b.prog.planProbe(f.file, block, changed.First, changed.Start, probe.BlockBegins); err != nil {
 				return err
 			}
 		}
@@ -67,42 +67,42 @@ func (b *blockPlan) planFile(f changedFile) error {
 }
 
 // planProbe plans one probe. Reports show it at a position of the block, and its name ends with a suffix.
-func (prog *program) planProbe(f *file, b changedBlock, probe change.Probe, shown token.Pos, suffix string) error {
-	stmt, err := prog.probeStatement(f, b, probe, shown, suffix)
+func (prog *program) planProbe(f *file, b changedBlock, where change.Probe, shown token.Pos, suffix string) error {
+	stmt, err := prog.probeStatement(f, b, where, shown, suffix)
 	if err != nil {
 		return err
 	}
 	switch {
-	case probe.WhenFalse:
-		f.enclose(probe.Condition, "((", ") || "+f.asZero(stmt)+" != 0)")
-	case probe.Condition != nil:
-		f.precede(probe.Condition, stmt)
+	case where.WhenFalse:
+		f.enclose(where.Condition, "((", ") || "+f.asZero(stmt)+" != 0)")
+	case where.Condition != nil:
+		f.precede(where.Condition, stmt)
 	default:
-		f.Insert(f.tok.Offset(probe.Pos), "; "+stmt+"; ")
+		f.Insert(f.tok.Offset(where.Pos), "; "+stmt+"; ")
 	}
 	return nil
 }
 
 // probeStatement returns the statement of a probe, which the caller inserts.
-func (prog *program) probeStatement(f *file, b changedBlock, probe change.Probe, shown token.Pos, suffix string) (string, error) {
+func (prog *program) probeStatement(f *file, b changedBlock, where change.Probe, shown token.Pos, suffix string) (string, error) {
 	if len(prog.annotations.list) >= mostWithChanges {
 		return "", fmt.Errorf("%s: the program and its changed blocks need more than %d annotations (compare with a nearer base, or leave out packages with -skip)",
 			prog.Fset.Position(b.pos), mostWithChanges)
 	}
 	d := &annot.Directive{
 		Pos: prog.Fset.PositionFor(shown, false), Verb: annot.Cover,
-		Name: ijon.BlockProbe + prog.At(prog.Fset.PositionFor(b.pos, false)) + " " + b.place + suffix,
-		Goal: ijon.ChangeGoal, Observe: true, Rare: true, Doc: b.place,
+		Name: probe.BlockProbe + prog.At(prog.Fset.PositionFor(b.pos, false)) + " " + b.place + suffix,
+		Goal: probe.ChangeGoal, Observe: true, Rare: true, Doc: b.place,
 	}
-	at := f.spot(enclosingName(f, f.tok.Offset(probe.Pos)), probe.In, probe.Pos-1)
-	if probe.If != "" && f.cgo == nil {
-		d.If = prog.reads(at, probe.If)
+	at := f.spot(enclosingName(f, f.tok.Offset(where.Pos)), where.In, where.Pos-1)
+	if where.If != "" && f.cgo == nil {
+		d.If = prog.reads(at, where.If)
 	}
 	stmt, errs := prog.statement(f, at, d, 1, false)
 	if len(errs) > 0 {
 		return "", fmt.Errorf("cannot count the runs of a changed block (leave out its file with -skip): %w", errs)
 	}
 	a := prog.annotations.list[prog.annotations.ids[stateKey(f.pkg.PkgPath, d.Name)]]
-	a.Code = append(a.Code[:len(a.Pos)-1], prog.At(prog.Fset.PositionFor(probe.Pos, false)))
+	a.Code = append(a.Code[:len(a.Pos)-1], prog.At(prog.Fset.PositionFor(where.Pos, false)))
 	return stmt, nil
 }

@@ -18,8 +18,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // maxOperands bounds the cases of a place: with 6 there are at most 64.
@@ -220,7 +220,7 @@ func (prog *program) planChange(f *file, c change.Change, name string) {
 	if c.Condition {
 		at.Pos = c.Node.Pos()
 	}
-	d := &annot.Directive{Pos: prog.Fset.PositionFor(c.Node.Pos(), false), Verb: annot.Set, Goal: ijon.ChangeGoal}
+	d := &annot.Directive{Pos: prog.Fset.PositionFor(c.Node.Pos(), false), Verb: annot.Set, Goal: probe.ChangeGoal}
 	if prog.cfg.Nodes {
 		prog.planChangedPlaces(f, c)
 		d.Observe = true // no scenario may wait for the difference, which only this build knows

@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/slot"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -72,7 +72,7 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	}
 	prog.copy.Put(module.Manifest, data)
 	if len(prog.sites) > 0 {
-		prog.copy.Put(sitesFile, []byte(ijon.EncodeSites(prog.sites)))
+		prog.copy.Put(sitesFile, []byte(probe.EncodeSites(prog.sites)))
 	}
 	if err := prog.putOutline(); err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/internal/edge"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // counterSeries names the counters of a package in its tables. Their numbers are consecutive.
@@ -89,13 +89,13 @@ func (prog *program) increment(p *pkg, id int) string {
 		p.pointsAtCounters = true
 		return p.Prefix + "cs[" + strconv.Itoa(id-p.part.FirstCounter) + "]++"
 	}
-	return p.Use("c") + "[" + strconv.Itoa(ijon.CovBase) + "+" + strconv.Itoa(id) + "]++"
+	return p.Use("c") + "[" + strconv.Itoa(probe.CovBase) + "+" + strconv.Itoa(id) + "]++"
 }
 
 // declareCounters declares that pointer. The variables of the added file are initialized first.
 func (p *pkg) declareCounters() {
 	if p.pointsAtCounters {
 		p.Declare(fmt.Sprintf("var ijongo_cs = (*[%d]ijongo_rt.Counter)(ijongo_unsafe.Pointer(&ijongo_rt.Cov[%d+%s]))",
-			len(p.part.Counters), ijon.CovBase, strings.Replace(p.Int(counterSeries, p.part.FirstCounter), p.Prefix, "ijongo_", 1)))
+			len(p.part.Counters), probe.CovBase, strings.Replace(p.Int(counterSeries, p.part.FirstCounter), p.Prefix, "ijongo_", 1)))
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file plans the blocks of changes that are no statements: declarations, limits, and what no probe can count.
@@ -158,9 +158,9 @@ func (b *blockPlan) planUnseenFile(u change.Unseen) {
 // planUnseen plans a block without a probe. No run reaches it, so the change passes only if the user accepts its place.
 func (b *blockPlan) planUnseen(pos token.Position, place, why string) {
 	a := new(annotation)
-	a.Verb, a.Package, a.Pos = ijon.VerbCover, b.prog.Main.Path, []string{b.prog.At(pos)}
-	a.Name = ijon.BlockProbe + a.Pos[0] + " " + place + revision.Unseen + why
-	a.Key, a.Clauses = stateKey(a.Package, a.Name), ijon.Clauses{Goal: ijon.ChangeGoal, Observe: true, Rare: true, Doc: place}
+	a.Verb, a.Package, a.Pos = probe.VerbCover, b.prog.Main.Path, []string{b.prog.At(pos)}
+	a.Name = probe.BlockProbe + a.Pos[0] + " " + place + revision.Unseen + why
+	a.Key, a.Clauses = stateKey(a.Package, a.Name), probe.Clauses{Goal: probe.ChangeGoal, Observe: true, Rare: true, Doc: place}
 	if _, isPlanned := b.prog.annotations.ids[a.Key]; !isPlanned {
 		b.prog.annotations.add(a)
 	}

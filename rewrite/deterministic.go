@@ -20,7 +20,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// commandModule is the path of ijongo's main module. It has the earlier import path of package sim.
+// commandModule is the path of ijongo's main module, whose packages are never made deterministic.
 var commandModule = path.Dir(module.Runtime)
 
 // determinism says which packages are made deterministic; see package determine.
@@ -111,7 +111,7 @@ func (prog *program) applyDeterministicLines() {
 func (prog *program) playsEvents(p *packages.Package) bool {
 	// Look at the imports first, so that the files of most packages need not be read.
 	for imported := range p.Imports {
-		if imported == module.Runtime || imported == module.Runtime+"/nodes" || path.Base(imported) == "sim" {
+		if imported == module.Runtime || imported == module.Runtime+"/nodes" || imported == module.Runtime+"/sim" {
 			return slices.ContainsFunc(p.GoFiles, filePlaysEvents)
 		}
 	}
@@ -126,7 +126,7 @@ func (prog *program) testsPlayEvents(p *packages.Package) bool {
 
 // filePlaysEvents reports whether a file imports package nodes or sim, or declares events itself.
 func filePlaysEvents(name string) bool {
-	importsSim := mentions(name, module.Runtime+`/sim"`) || mentions(name, commandModule+`/sim"`)
+	importsSim := mentions(name, module.Runtime+`/sim"`)
 	importsNodes := mentions(name, module.Runtime+`/nodes"`)
 	declaresEvents := mentions(name, module.Runtime+`"`, ".Schedule(")
 	return importsSim || importsNodes || declaresEvents

@@ -57,7 +57,7 @@
 // # From comment to guidance
 //
 // Package annot finds the comment "//ijon:max x" and the position of its call. Package expr type-checks x there, and
-// emits ijongo_maxi(7, 0, x), which package glue declares. At run time, runtime/slots.go keeps the best value of
+// emits ijongo_maxi(7, 0, x), which package glue declares. At run time, runtime/tool/probe/slots.go keeps the best value of
 // annotation 7, and the search compares it with the record. In a search of bytes, an improvement that a
 // second run confirms enters the corpus.
 package rewrite

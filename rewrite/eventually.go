@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -30,7 +30,7 @@ func (at origin) RegisterPart(d *annot.Directive, key []string) (id int, pos str
 		if err := at.room(d); err != nil {
 			return 0, "", err
 		}
-		a := at.annotation(d, ijon.VerbFulfill)
+		a := at.annotation(d, probe.VerbFulfill)
 		a.Key, a.Expr, a.Pos = "eventually "+d.Name, d.Text, []string{at.pos}
 		i, at.implications = len(at.implications), append(at.implications, &implication{id: at.add(a)})
 	}
@@ -43,10 +43,10 @@ func (at origin) RegisterPart(d *annot.Directive, key []string) (id int, pos str
 	case d.Verb == annot.Fulfill && !slices.Contains(strings.Split(a.Consequents, ", "), at.pos):
 		a.Consequents = strings.TrimPrefix(a.Consequents+", "+at.pos, ", ")
 	case d.Verb != annot.Eventually:
-	case a.Verb == ijon.VerbEventually:
+	case a.Verb == probe.VerbEventually:
 		a.Pos = append(a.Pos, at.pos)
 	default:
-		a.Verb, a.Package, a.Expr, a.Pos, a.first = ijon.VerbEventually, at.pkg.PkgPath, d.Text, []string{at.pos}, d.Pos
+		a.Verb, a.Package, a.Expr, a.Pos, a.first = probe.VerbEventually, at.pkg.PkgPath, d.Text, []string{at.pos}, d.Pos
 		a.Within, a.Survives, a.Clauses = d.Within, d.Survives, d.Clauses
 	}
 	return m.id, at.pos, nil
@@ -73,7 +73,7 @@ func (m *implication) conflict(p implicationPart) *annot.Error {
 	return nil
 }
 
-func undocumented(c ijon.Clauses) ijon.Clauses {
+func undocumented(c probe.Clauses) probe.Clauses {
 	c.Doc = ""
 	return c
 }
@@ -98,7 +98,7 @@ func (prog *program) checkImplications() (errs annot.Errors) {
 			case p.Verb == annot.Eventually && a.Consequents == "":
 				errs = append(errs, annot.ErrorAt(p.Pos, l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens"),
 					"nothing in this build fulfills %s", p.Name))
-			case a.Verb != ijon.VerbEventually:
+			case a.Verb != probe.VerbEventually:
 				// An eventually elsewhere in the module is the check of another binary.
 				isLost := len(prog.beyond.withDirective(annot.Eventually, p.Name)) == 0
 				errs = append(errs, &annot.Error{Pos: p.Pos, Warning: true, Check: isLost, Msg: fmt.Sprintf("this build has no eventually %s: nothing is checked", p.Name),

@@ -28,7 +28,7 @@ func (prog *program) glueFile(p *pkg) []byte {
 		if p.pointsAtCounters {
 			unsafe = p.Prefix + "unsafe"
 		}
-		fmt.Fprintf(&b, "\t%srt %q\n\t%s \"unsafe\"\n", p.Prefix, module.Runtime, unsafe)
+		fmt.Fprintf(&b, "\t%srt %q\n\t%s \"unsafe\"\n", p.Prefix, module.Probe, unsafe)
 	}
 	for _, t := range links {
 		fmt.Fprintf(&b, "\t%sfor%s %q\n", p.Prefix, t.alias(), t.pkg.PkgPath)

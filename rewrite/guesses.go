@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -74,11 +74,11 @@ func (prog *program) library() []*pkg {
 func (prog *program) markGuesses() {
 	for _, a := range prog.annotations.list {
 		if slices.ContainsFunc(a.Pos, wire.IsGuessed) {
-			a.From = ijon.FromSuggest
+			a.From = probe.FromSuggest
 		}
 	}
 	for _, g := range prog.groups.Sampled {
-		isWritten := slices.ContainsFunc(g.Spec.Points, func(p ijon.PointSpec) bool { return !wire.IsGuessed(p.Pos) })
+		isWritten := slices.ContainsFunc(g.Spec.Points, func(p probe.PointSpec) bool { return !wire.IsGuessed(p.Pos) })
 		if !isWritten && wire.IsGuessed(g.Spec.Pos) {
 			g.Spec.Rare = true // a coverage gate must not fail for a group that the user has not written
 		}
@@ -92,8 +92,8 @@ type state struct {
 }
 
 // unguidingVerbs check or disturb a program, and say nothing of the states that matter.
-var unguidingVerbs = []ijon.Verb{
-	ijon.VerbAlways, ijon.VerbAgree, ijon.VerbUnreachable, ijon.VerbEventually, ijon.VerbFulfill, ijon.VerbWaive, ijon.VerbBuggify,
+var unguidingVerbs = []probe.Verb{
+	probe.VerbAlways, probe.VerbAgree, probe.VerbUnreachable, probe.VerbEventually, probe.VerbFulfill, probe.VerbWaive, probe.VerbBuggify,
 }
 
 func (m *Manifest) states() (all []state) {
@@ -107,7 +107,7 @@ func (m *Manifest) states() (all []state) {
 		all = append(all, state{pkg: s.Package, name: s.Name}) // its places guide
 	}
 	for _, a := range m.Annotations {
-		guides := !a.Observe && a.Goal != ijon.ChangeGoal && !slices.Contains(unguidingVerbs, a.Verb)
+		guides := !a.Observe && a.Goal != probe.ChangeGoal && !slices.Contains(unguidingVerbs, a.Verb)
 		all = append(all, state{a.Package, a.StateName(), guides})
 	}
 	return all

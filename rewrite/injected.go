@@ -8,18 +8,18 @@ import (
 
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // injectedFiles are the package that tells the runtime what is in this program, whose manifest is as
-// it will be written. See the variable in runtime/injected.go.
+// it will be written. See the variable in runtime/tool/probe/injected.go.
 func (prog *program) injectedFiles(manifest []byte) []module.Source {
 	pkgs := slices.Concat(prog.pkgs, prog.sited, prog.tests)
 	all := prog.injectedInPrograms()
 	all.Manifest, all.Counters = fmt.Sprintf("%x", sha256.Sum256(manifest))[:16], len(prog.counters)
 	all.Changed, all.Declares, all.Dictionary = prog.changedCounters(), prog.declares, prog.words.Words
-	all.Sites, all.NumSites, all.Harness, all.Servers = ijon.EncodeSites(prog.sites), len(prog.sites), prog.harness, prog.serverPaths()
+	all.Sites, all.NumSites, all.Harness, all.Servers = probe.EncodeSites(prog.sites), len(prog.sites), prog.harness, prog.serverPaths()
 	all.Names, all.Limits = prog.constants.Names(), prog.constants.Limits()
 	if prog.standsIn {
 		all.StandIns = prog.entries
@@ -35,12 +35,12 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 }
 
 // injectedInPrograms returns what a Program has to know in order to report to its harness.
-func (prog *program) injectedInPrograms() ijon.Injected {
-	in := ijon.Injected{
+func (prog *program) injectedInPrograms() probe.Injected {
+	in := probe.Injected{
 		Module:     prog.Main.Path,
 		Suspicions: prog.suspicions.compiled,
 		Guessed:    prog.guessed,
-		Unguiding:  prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
+		Unguiding:  prog.unguiding, Mutants: len(prog.mutants), MutantID: probe.ID(prog.mutantID),
 	}
 	for _, p := range slices.Concat(prog.pkgs, prog.sited) {
 		if prog.order[p.ID] != 0 {
@@ -57,13 +57,13 @@ func (prog *program) injectedInPrograms() ijon.Injected {
 }
 
 // injectedFile defines the variable of the runtime, and the tables of numbers of some packages.
-func injectedFile(constraint string, in ijon.Injected, pkgs []*pkg) []byte {
-	const text = generated + "%[3]spackage injected\n\nimport (\n\tijon %[1]q\n\t_ \"unsafe\"\n)\n\n//go:linkname injected %[1]s.injected\nvar injected = %#[2]v\n"
-	file, n := fmt.Appendf(nil, text, module.Runtime, in, constraint), 0
+func injectedFile(constraint string, in probe.Injected, pkgs []*pkg) []byte {
+	const text = generated + "%[3]spackage injected\n\nimport (\n\t%[1]q\n\t_ \"unsafe\"\n)\n\n//go:linkname injected %[1]s.injected\nvar injected = %#[2]v\n"
+	file, n := fmt.Appendf(nil, text, module.Probe, in, constraint), 0
 	for _, p := range pkgs {
 		for _, t := range p.part.Tables {
 			values := strings.TrimPrefix(fmt.Sprintf("%#v", t.Values), "[]int")
-			file = fmt.Appendf(file, "\n//go:linkname table%d %s\nvar table%[1]d = [...]ijon.%[3]s%s\n", n, t.Symbol, t.Type, values)
+			file = fmt.Appendf(file, "\n//go:linkname table%d %s\nvar table%[1]d = [...]probe.%[3]s%s\n", n, t.Symbol, t.Type, values)
 			n++
 		}
 	}
@@ -81,7 +81,7 @@ func (p *pkg) linkNumbers() {
 
 // known is what the runtime knows of the annotation: one place, and what was written
 // only if the name does not say it all.
-func (a *annotation) known() ijon.Annotation {
+func (a *annotation) known() probe.Annotation {
 	k := a.Annotation.Annotation
 	k.Pos = a.Pos[0]
 	if k.Expr = strings.TrimSpace(strings.TrimPrefix(a.Expr, string(a.Verb))); k.Expr == k.Name {

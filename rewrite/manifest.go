@@ -10,8 +10,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Manifest says what was inserted where. It has no path that depends on
@@ -24,7 +24,7 @@ type Manifest struct {
 	Counters    []*cover.Edge     // indexed by counter
 	Annotations []Annotation      // indexed by annotation ID
 	Groups      []covergroup.Info // indexed as the program samples them
-	Suspicions  []ijon.Suspicion  `json:",omitempty"`
+	Suspicions  []probe.Suspicion `json:",omitempty"`
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
@@ -48,7 +48,7 @@ type Manifest struct {
 
 // An Annotation is one annotation of the program.
 type Annotation struct {
-	ijon.Annotation
+	probe.Annotation
 	Pos []string // file:line:col, all places where it stands
 
 	// Code has the positions in Go files at which a sidecar has put a stage or an annotation with a goal, and those

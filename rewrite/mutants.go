@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/internal/edge"
 	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // planMutants plans the mutants of the servers. It comes after all else that is inserted.
@@ -26,14 +26,14 @@ func (prog *program) planMutants() error {
 			}
 		}
 	}
-	if n := len(prog.mutants); n > ijon.MaxMutants {
-		return fmt.Errorf("%d mutants, more than %d (leave out packages with -skip)", n, ijon.MaxMutants)
+	if n := len(prog.mutants); n > probe.MaxMutants {
+		return fmt.Errorf("%d mutants, more than %d (leave out packages with -skip)", n, probe.MaxMutants)
 	}
 	prog.mutantID = len(prog.annotations.list)
-	for _, name := range []string{ijon.MutantState, ijon.MutantPlace} {
+	for _, name := range []string{probe.MutantState, probe.MutantPlace} {
 		a := new(annotation)
-		a.Verb, a.Name, a.Key, a.Pos = ijon.VerbCover, name, name, []string{"mutant:1:1"}
-		a.Goal, a.Observe = ijon.MutantGoal, true
+		a.Verb, a.Name, a.Key, a.Pos = probe.VerbCover, name, name, []string{"mutant:1:1"}
+		a.Goal, a.Observe = probe.MutantGoal, true
 		prog.annotations.add(a)
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/internal/determine"
 	"github.com/ijongo/ijongo/rewrite/internal/glue"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A part is all that one package adds to the copy and to the program, apart from annotations. A package whose part
@@ -19,8 +19,8 @@ type part struct {
 
 	FirstCounter int
 	Counters     []*cover.Edge
-	Sites        map[string][]ijon.Site // by series
-	Outline      outline.Program        // without counters and sites
+	Sites        map[string][]probe.Site // by series
+	Outline      outline.Program         // without counters and sites
 
 	Causes    []Cause
 	TypeUses  determine.TypeUses

@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A namedPlace is a statement, or a result of a condition, that is a state of a scenario. Its name says
@@ -77,7 +77,7 @@ func (prog *program) planChangedPlaces(f *file, c change.Change) {
 	}
 	for _, p := range prog.placesIn(f, c.Func) {
 		if p.Node == c.Node && slices.Contains(kinds, p.kind) {
-			prog.planNamedPlace(f, p, ijon.Clauses{Goal: ijon.ChangeGoal})
+			prog.planNamedPlace(f, p, probe.Clauses{Goal: probe.ChangeGoal})
 		}
 	}
 }
@@ -102,7 +102,7 @@ func (prog *program) nameOfChange(f *file, c change.Change) string {
 	return ""
 }
 
-// nameLast gives the latest annotation the name of a place as its key; see ijon.Annotation.StateName.
+// nameLast gives the latest annotation the name of a place as its key; see probe.Annotation.StateName.
 func (l *annotations) nameLast(name string) {
 	id := len(l.list) - 1
 	a := l.list[id]
@@ -148,7 +148,7 @@ func (prog *program) planAwaitedPlaces() {
 			p, found := nearestPlace(prog.placesIn(f, function), name)
 			if found && !f.excluded(p.Before) {
 				p.name = name // the scenario still uses the old name
-				prog.planNamedPlace(f, p, ijon.Clauses{Observe: true, Rare: true})
+				prog.planNamedPlace(f, p, probe.Clauses{Observe: true, Rare: true})
 			}
 		}
 	}
@@ -184,7 +184,7 @@ func (prog *program) currentFunction(pkgName, function, code string) string {
 // condition, it adds an operand that runs only with that result, and does not change it:
 //
 //	((cond) && func() int { COVER; return 0 }() == 0)
-func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses) {
+func (prog *program) planNamedPlace(f *file, p namedPlace, clauses probe.Clauses) {
 	key := stateKey(f.pkg.PkgPath, p.name)
 	if _, planned := prog.annotations.ids[key]; planned {
 		return
@@ -195,7 +195,7 @@ func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses)
 		return // the user has not written this annotation, and could not correct it
 	}
 	id := prog.annotations.ids[key]
-	prog.annotations.list[id].Key = p.name // see ijon.Annotation.StateName
+	prog.annotations.list[id].Key = p.name // see probe.Annotation.StateName
 	switch p.kind {
 	case whenTrue:
 		f.enclose(p.Node, "((", ") && "+f.asZero(stmt)+" == 0)")

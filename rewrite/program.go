@@ -21,8 +21,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // program is what was loaded, and what is planned for it.
@@ -53,7 +53,7 @@ type program struct {
 	annotations *annotations
 	suspicions  suspicions
 	adopted     []*Directive // what the code says to other tools
-	sites       []ijon.Site
+	sites       []probe.Site
 	entries     int  // the first sites, which may stand in for annotations
 	standsIn    bool // they do
 	guessed     bool // all groups are suggestions

@@ -25,7 +25,7 @@ var streams = map[string]stream{
 import (
 	ijongo_rand "math/rand"
 
-	ijongo_rt "github.com/ijongo/ijongo/runtime"
+	ijongo_rt "github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var ijongo_mathrand = ijongo_rand.New(ijongo_rt.Source{})
@@ -39,7 +39,7 @@ func ijongo_mathrandAny(interface{}) *ijongo_rand.Rand                    { retu
 import (
 	ijongo_rand "math/rand/v2"
 
-	ijongo_rt "github.com/ijongo/ijongo/runtime"
+	ijongo_rt "github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var ijongo_mathrand2 = ijongo_rand.New(ijongo_rt.Source{})
@@ -57,7 +57,7 @@ import (
 	ijongo_io "io"
 	ijongo_big "math/big"
 
-	ijongo_rt "github.com/ijongo/ijongo/runtime"
+	ijongo_rt "github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var ijongo_cryptorand ijongo_stream

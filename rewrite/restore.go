@@ -20,7 +20,7 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Cache keeps the parts of the last copy, so that the next one checks and rewrites only the packages that have
@@ -49,7 +49,7 @@ type coupledParts struct {
 type storedAnnotations struct {
 	List       []Annotation
 	Groups     []covergroup.Info
-	Suspicions []ijon.Suspicion
+	Suspicions []probe.Suspicion
 }
 
 // restore reads the parts that are still valid.

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Instrument writes the instrumented copy of the main module around c.Dir to
@@ -150,8 +150,8 @@ func (prog *program) plan(ctx context.Context) error {
 		return err
 	}
 	errs = append(errs, prog.planWrites()...)
-	if n := len(prog.counters); n > ijon.MaxCounters {
-		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)
+	if n := len(prog.counters); n > probe.MaxCounters {
+		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, probe.MaxCounters)
 	}
 	for _, f := range filesOf(prog.pkgs) {
 		f.pkg.keepImports(f)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/internal/antithesis"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // planSDK plans the uses of the Antithesis SDK in a file.
@@ -25,7 +25,7 @@ func (prog *program) planSDK(f *file) {
 
 func (prog *program) planSDKUse(f *file, u use, name string) {
 	fn, known := antithesis.Functions[name]
-	a := adoption{Verb: fn.Verb, Name: name, From: ijon.FromAntithesis, pos: prog.position(f, u.node)}
+	a := adoption{Verb: fn.Verb, Name: name, From: probe.FromAntithesis, pos: prog.position(f, u.node)}
 	switch a.Rare, a.leftOut = fn.Optional, u.unusable(f); {
 	case !known:
 		a.leftOut = "no annotation matches it"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // planSenders lets each function through which a node may get a message say whether it reads the sender. A harness that
@@ -46,9 +46,9 @@ func (f *file) noteSender(t types.Type, body *ast.BlockStmt, isReceive bool) {
 	if !isReceive && !serves {
 		return
 	}
-	use := ijon.IgnoresSender
+	use := probe.IgnoresSender
 	if reads(f.pkg.TypesInfo, body, sig.Params().At(0)) {
-		use = ijon.ReadsSender
+		use = probe.ReadsSender
 	}
 	f.InsertFirst(f.tok.Offset(body.Lbrace)+1, fmt.Sprintf("%s(%d); ", f.pkg.Use("sender"), use))
 }

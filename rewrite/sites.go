@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/internal/edge"
 	"github.com/ijongo/ijongo/rewrite/internal/site"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
@@ -31,12 +31,12 @@ func HasSites(dir string, states []scenario.State) (bool, error) {
 	if err != nil && !os.IsNotExist(err) {
 		return false, err
 	}
-	sites := ijon.DecodeSites(string(text))
+	sites := probe.DecodeSites(string(text))
 	return !slices.ContainsFunc(states, func(s scenario.State) bool { return !hasSite(sites, s) }), nil
 }
 
-func hasSite(sites []ijon.Site, s scenario.State) bool {
-	return slices.ContainsFunc(sites, func(site ijon.Site) bool {
+func hasSite(sites []probe.Site, s scenario.State) bool {
+	return slices.ContainsFunc(sites, func(site probe.Site) bool {
 		if site.Func != s.Name {
 			return false
 		}
@@ -65,7 +65,7 @@ func (t twins) rank() int {
 	switch {
 	case t.standsIn:
 		return 0
-	case slices.ContainsFunc(t.spots, func(s spot) bool { return s.Kind != ijon.SiteStatement }):
+	case slices.ContainsFunc(t.spots, func(s spot) bool { return s.Kind != probe.SiteStatement }):
 		return 1
 	}
 	return 2
@@ -119,7 +119,7 @@ func (prog *program) addSeries(p *pkg, series string, all []twins) {
 		}
 	}
 	if p.part.Sites == nil {
-		p.part.Sites = map[string][]ijon.Site{}
+		p.part.Sites = map[string][]probe.Site{}
 	}
 	p.part.Sites[series] = prog.sites[first:]
 }
@@ -133,7 +133,7 @@ func (prog *program) limitSites(all []twins) []twins {
 		}
 	}
 	for i, t := range all {
-		if n += len(t.spots); n > ijon.MaxSites-spareSites {
+		if n += len(t.spots); n > probe.MaxSites-spareSites {
 			prog.couple(prog.all()...)
 			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
 			prog.faults = append(prog.faults, annot.WarningAt(at, "leave out packages with -skip",
@@ -161,7 +161,7 @@ func (prog *program) addSite(series, function string, s spot) {
 		s.f.shown = prog.Show(s.f.name)
 	}
 	pos := s.f.shown + ":" + strconv.Itoa(s.f.tok.PositionFor(s.Pos, false).Line)
-	prog.sites = append(prog.sites, ijon.Site{Kind: s.Kind, Func: function, After: s.Text, Pos: pos})
+	prog.sites = append(prog.sites, probe.Site{Kind: s.Kind, Func: function, After: s.Text, Pos: pos})
 }
 
 // notInCluster matches the functions of test files that no cluster runs.
@@ -245,8 +245,8 @@ func (prog *program) planPlace(s scenario.State) error {
 	if n > 0 {
 		spots = spots[n-1 : n]
 	}
-	for _, spot := range ordered.Head(spots, ijon.MaxSites-len(prog.sites)) {
-		spot.Text, spot.Kind = s.Value, ijon.SiteStatement
+	for _, spot := range ordered.Head(spots, probe.MaxSites-len(prog.sites)) {
+		spot.Text, spot.Kind = s.Value, probe.SiteStatement
 		prog.addSite(s.String(), s.Name, spot)
 	}
 	return nil

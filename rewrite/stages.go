@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
 	"github.com/ijongo/ijongo/rewrite/module"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -80,7 +80,7 @@ func (prog *program) placeOf(s *stated, stage *annot.Stage) (*suspicion.Place, a
 			"%s names several places", stage.Name)}
 	}
 	a := found[0]
-	return &suspicion.Place{ID: ijon.ID(a.id), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
+	return &suspicion.Place{ID: probe.ID(a.id), Name: a.Name, Values: a.values, Package: a.pkg.Types}, nil
 }
 
 // lacksWorld reports whether this is the build of a harness that has no events of the world.

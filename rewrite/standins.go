@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/site"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -28,7 +28,7 @@ type StandIns struct {
 // which p is of no use. Suggest returns the text of a sidecar for each suggestion; those that
 // cannot be used are dropped. Beside annotations that only observe, functions stand in.
 func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
-	written := func(a Annotation) bool { return a.Verb != ijon.VerbCover || !a.Observe }
+	written := func(a Annotation) bool { return a.Verb != probe.VerbCover || !a.Observe }
 	if p.Err() != nil {
 		return p, nil
 	}
@@ -82,7 +82,7 @@ func (m *Manifest) onlyObserves() bool {
 	guides := slices.ContainsFunc(m.Annotations, func(a Annotation) bool { return !a.Observe })
 	for _, g := range m.Groups {
 		items, err := g.GroupSpec.Items()
-		guides = guides || err != nil || slices.ContainsFunc(items, func(i ijon.Item) bool { return !i.Observe })
+		guides = guides || err != nil || slices.ContainsFunc(items, func(i probe.Item) bool { return !i.Observe })
 	}
 	return !guides
 }
@@ -167,7 +167,7 @@ func (prog *program) standingIn() *Plan {
 	prog.standsIn, prog.guessed = true, true
 	for _, a := range prog.annotations.list {
 		if !a.Observe {
-			a.From, in.Suggested = ijon.FromSuggest, append(in.Suggested, a.Name)
+			a.From, in.Suggested = probe.FromSuggest, append(in.Suggested, a.Name)
 		}
 	}
 	for _, g := range prog.groups.Sampled {

@@ -11,14 +11,14 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/suspicion"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // suspicions are the seqs of places of a program. They are compiled when all annotations have their IDs.
 type suspicions struct {
 	stated   []*stated
-	compiled []ijon.Suspicion
+	compiled []probe.Suspicion
 	written  map[string]bool // the names of all annotations, also of those that are left out or in error
 	followed []declaration   // the functions that conditions ask about, by number
 
@@ -77,8 +77,8 @@ func (prog *program) noteSuspicion(f *file, d, typed *annot.Placed) {
 // planSuspicions compiles all suspicions, or stops when the context ends.
 func (prog *program) planSuspicions(ctx context.Context) (errs annot.Errors) {
 	all := prog.suspicions.stated
-	if len(all) > ijon.MaxSuspicions {
-		return annot.Errors{annot.SurplusSuspicion(all[ijon.MaxSuspicions].Pos)}
+	if len(all) > probe.MaxSuspicions {
+		return annot.Errors{annot.SurplusSuspicion(all[probe.MaxSuspicions].Pos)}
 	}
 	prog.suspicions.places, prog.suspicions.functions = map[string][]*annotation{}, map[string]int{}
 	for _, a := range prog.annotations.named() {
@@ -116,12 +116,12 @@ func inOneFolder(a, b token.Position) bool {
 }
 
 func (prog *program) planSuspicion(s *stated) (errs annot.Errors) {
-	compiled := ijon.Suspicion{Package: prog.Main.Path, Never: s.Suspicion.Never}
+	compiled := probe.Suspicion{Package: prog.Main.Path, Never: s.Suspicion.Never}
 	in := suspicion.Context{Scope: s.scope, Function: prog.follow}
 	if s.pkg != nil {
 		compiled.Package, in.Package = s.pkg.PkgPath, s.pkg.Types
 	}
-	compiled.ItemSpec = ijon.ItemSpec{Name: s.Name, Key: compiled.Package + ":seq " + s.Name, Expr: s.Rest(), Pos: prog.At(s.Pos), Clauses: s.Clauses}
+	compiled.ItemSpec = probe.ItemSpec{Name: s.Name, Key: compiled.Package + ":seq " + s.Name, Expr: s.Rest(), Pos: prog.At(s.Pos), Clauses: s.Clauses}
 	compiled.Goal = cmp.Or(s.Goal, s.Name)
 	for i := range s.Suspicion.Stages {
 		place, faults := prog.placeOf(s, &s.Suspicion.Stages[i])
@@ -132,9 +132,9 @@ func (prog *program) planSuspicion(s *stated) (errs annot.Errors) {
 	if len(in.Places) < len(s.Suspicion.Stages) {
 		return errs
 	}
-	in.Record = func(stage *annot.Stage, number int, kind ijon.NumKind) (ijon.ID, annot.Errors) {
+	in.Record = func(stage *annot.Stage, number int, kind probe.NumKind) (probe.ID, annot.Errors) {
 		errs := errorsOf(prog.annotations.room(s.Directive))
-		return ijon.ID(prog.annotations.add(prog.recordOf(&compiled, stage, number, kind))), errs
+		return probe.ID(prog.annotations.add(prog.recordOf(&compiled, stage, number, kind))), errs
 	}
 	if compiled.Stages, errs = suspicion.Compile(s.Suspicion, in); len(errs) == 0 {
 		prog.suspicions.compiled = append(prog.suspicions.compiled, compiled)
@@ -144,11 +144,11 @@ func (prog *program) planSuspicion(s *stated) (errs annot.Errors) {
 }
 
 // recordOf returns the annotation that keeps the best value of the max or min of a stage.
-func (prog *program) recordOf(s *ijon.Suspicion, stage *annot.Stage, number int, kind ijon.NumKind) *annotation {
+func (prog *program) recordOf(s *probe.Suspicion, stage *annot.Stage, number int, kind probe.NumKind) *annotation {
 	a := &annotation{first: stage.Score.Pos}
-	a.Verb, a.Kind, a.Package = ijon.Verb(stage.Extreme), kind, s.Package
+	a.Verb, a.Kind, a.Package = probe.Verb(stage.Extreme), kind, s.Package
 	a.Name, a.Key = fmt.Sprintf("%s.%d", s.Name, number), fmt.Sprintf("%s.%d", s.Key, number)
 	a.Expr, a.Pos = fmt.Sprintf("%s %s", stage.Extreme, stage.Score.Text), []string{prog.At(stage.Score.Pos)}
-	a.Clauses = ijon.Clauses{Goal: s.Goal, Observe: s.Observe}
+	a.Clauses = probe.Clauses{Goal: s.Goal, Observe: s.Observe}
 	return a
 }

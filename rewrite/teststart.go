@@ -52,7 +52,7 @@ func IsTest(name, prefix string) bool {
 	return ok && !unicode.IsLower(r)
 }
 
-const startText = `import ijongo_rt "github.com/ijongo/ijongo/runtime"
+const startText = `import ijongo_rt "github.com/ijongo/ijongo/runtime/tool/probe"
 
 func ijongo_start(name ijongo_rt.String) { ijongo_rt.StartTest(name) }
 `

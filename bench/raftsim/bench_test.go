@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 )
 
@@ -15,7 +15,7 @@ import (
 // meets is no concern of a benchmark.
 func BenchmarkEvents(b *testing.B) {
 	b.Run("features=off", benchmarkEvents(newCluster()))
-	ijon.Enable()
+	probe.Enable()
 	c := newCluster()
 	c.ungrouped = true
 	b.Run("groups=off", benchmarkEvents(c))
@@ -36,7 +36,7 @@ func playEvents(b *testing.B, c *cluster) {
 	events, start := 0, cpu(b)
 	for b.Loop() {
 		buf = sim.Random(rng, layout, length, buf)
-		ijon.Begin(0)
+		probe.Begin(0)
 		p.Play(buf)
 		events += length
 	}
@@ -49,7 +49,7 @@ func playEvents(b *testing.B, c *cluster) {
 // covergroups, and reports the speed with them: 100 % if they cost nothing.
 func BenchmarkGroups(b *testing.B) {
 	const length = 400
-	ijon.Enable()
+	probe.Enable()
 	rng := rand.New(rand.NewSource(1))
 	c := newCluster()
 	p := sim.NewPlayer(&format, c)
@@ -62,7 +62,7 @@ func BenchmarkGroups(b *testing.B) {
 			without := (i + k) % 2 // in turn the first
 			c.ungrouped = without == 1
 			start := cpu(b)
-			ijon.Begin(0)
+			probe.Begin(0)
 			p.Play(buf)
 			used[without] += cpu(b) - start
 		}
@@ -74,8 +74,8 @@ func BenchmarkGroups(b *testing.B) {
 // BenchmarkObserve measures features and covergroups after an event that changes a
 // node, with other bins each time.
 func BenchmarkObserve(b *testing.B) {
-	ijon.Enable()
-	ijon.Begin(0)
+	probe.Enable()
+	probe.Begin(0)
 	c := newCluster()
 	c.Begin(make([]byte, configBytes))
 	n := &c.nodes[1]

@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -15,7 +16,7 @@ import (
 // Raft draws its election timeouts from crypto/rand. In an instrumented copy
 // raft.ijon redirects the call; this does the same for plain go test, so that
 // both play an input alike.
-func init() { rand.Reader = ijon.Reader{} }
+func init() { rand.Reader = probe.Reader{} }
 
 // tolerance says which known violations of unmodified raft do not fail a run.
 var tolerance = os.Getenv("RAFT_KNOWN")
@@ -300,7 +301,7 @@ func (c *cluster) failIn(oracle, cause, format string, args ...any) {
 	}
 	if bin, ok := c.natural(oracle); bin != 0 {
 		c.known++
-		ijon.Cover(bin)
+		probe.Cover(bin)
 		if ok {
 			return
 		}
@@ -312,7 +313,7 @@ func (c *cluster) failIn(oracle, cause, format string, args ...any) {
 
 // natural returns the bin of a violation that unmodified raft shows under the
 // settings of the run, and reports whether it passes; 0 for any other.
-func (c *cluster) natural(oracle string) (bin ijon.ID, pass bool) {
+func (c *cluster) natural(oracle string) (bin probe.ID, pass bool) {
 	switch {
 	case oracle == staleReadLone:
 		return loneBin, tolerance != failAll
@@ -324,16 +325,16 @@ func (c *cluster) natural(oracle string) (bin ijon.ID, pass bool) {
 
 // fold adds the state of every node to the digest of the run.
 func (c *cluster) fold() {
-	h := ijon.HashUint(c.digest, uint64(c.net.InFlight()))
+	h := probe.HashUint(c.digest, uint64(c.net.InFlight()))
 	for i := range c.nodes {
 		n := &c.nodes[i]
 		for _, v := range [...]uint64{
 			n.hard.GetTerm(), n.hard.GetVote(), n.hard.GetCommit(), uint64(n.role), n.lead,
 			n.log.base, n.log.last(), n.log.lastTerm(), n.onDisk().last(), uint64(len(n.threads.applies)<<8 | len(n.threads.answers)), n.app.index, n.app.chain, uint64(n.app.conf.members()),
 		} {
-			h = ijon.HashUint(h, v)
+			h = probe.HashUint(h, v)
 		}
-		h = ijon.HashBool(h, n.up())
+		h = probe.HashBool(h, n.up())
 	}
 	c.digest = h
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // TestFactsUnderEverySetting plays random schedules under every class of
@@ -69,7 +69,7 @@ func TestFeaturesSaturate(t *testing.T) {
 	for range 300 {
 		data := sim.Random(rng, format.Layout(), 200, nil)
 		c.Begin(data[8:16])
-		ijon.Seed(1)
+		probe.Seed(1)
 		for i := range format.Events(data) {
 			if c.Play(format.Event(data, i)) != nil {
 				break

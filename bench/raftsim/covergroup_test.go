@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The points of the cluster, sampled at the end of an event. Those after pBelief are
@@ -95,29 +95,29 @@ var clusterCrosses = []crossed{
 	{"reading", "reads", []int{pReads, pSettled, pRank, pReach, pBelief, pPlace}},
 }
 
-var clusterGroup = ijon.DeclareGroup(ijon.GroupSpec{
+var clusterGroup = probe.DeclareGroup(probe.GroupSpec{
 	Name:    "cluster",
-	Clauses: ijon.Clauses{Doc: "relations between the nodes, at rest after each event that changed one"},
+	Clauses: probe.Clauses{Doc: "relations between the nodes, at rest after each event that changed one"},
 	Points:  pointSpecs(clusterPoints[:]),
 	Crosses: crossSpecs(),
 })
 
-func pointSpecs(points []coverpoint) (specs []ijon.PointSpec) {
+func pointSpecs(points []coverpoint) (specs []probe.PointSpec) {
 	for _, p := range points {
-		spec := ijon.PointSpec{ItemSpec: ijon.ItemSpec{Name: p.name}}
+		spec := probe.PointSpec{ItemSpec: probe.ItemSpec{Name: p.name}}
 		for _, bin := range p.bins {
-			spec.Bins = append(spec.Bins, ijon.Bin{Name: bin})
+			spec.Bins = append(spec.Bins, probe.Bin{Name: bin})
 		}
 		specs = append(specs, spec)
 	}
 	return specs
 }
 
-func crossSpecs() (specs []ijon.CrossSpec) {
+func crossSpecs() (specs []probe.CrossSpec) {
 	for _, x := range clusterCrosses {
-		spec := ijon.CrossSpec{ItemSpec: ijon.ItemSpec{Name: x.name, Clauses: ijon.Clauses{Goal: x.goal}}, Ignore: impossible(x.axes)}
+		spec := probe.CrossSpec{ItemSpec: probe.ItemSpec{Name: x.name, Clauses: probe.Clauses{Goal: x.goal}}, Ignore: impossible(x.axes)}
 		for _, p := range x.axes {
-			spec.Axes = append(spec.Axes, ijon.AxisSpec{Point: p})
+			spec.Axes = append(spec.Axes, probe.AxisSpec{Point: p})
 		}
 		specs = append(specs, spec)
 	}
@@ -130,7 +130,7 @@ func (c *cluster) sample(v *view) {
 	var bins [numPoints]int
 	for i := range clusterPoints {
 		if v.newest == nil && i > pBelief {
-			bins[i] = ijon.NotSampled
+			bins[i] = probe.NotSampled
 			continue
 		}
 		bins[i] = clusterPoints[i].value(c, v)
@@ -275,7 +275,7 @@ func crashBins() []string {
 
 func (c *cluster) crashBin(*view) int {
 	if c.state.crash == crashedTorn && !tears { // a test tears on its own
-		return ijon.Outside
+		return probe.Outside
 	}
 	return int(c.state.crash)
 }

@@ -10,6 +10,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 )
@@ -49,12 +50,12 @@ func TestReplay(t *testing.T) {
 // hold every message and every line that raft logs.
 func TestTimelineIsDeterministic(t *testing.T) {
 	rng := mathrand.New(mathrand.NewSource(2))
-	defer ijon.Trace(nil)
+	defer probe.Trace(nil)
 	for range 20 {
 		data := sim.Random(rng, format.Layout(), 200, nil)
 		var lines [2][]string
 		for i := range lines {
-			ijon.Trace(func(line string) { lines[i] = append(lines[i], line) })
+			probe.Trace(func(line string) { lines[i] = append(lines[i], line) })
 			play(sim.NewPlayer(&format, newCluster()), data)
 		}
 		if !reflect.DeepEqual(lines[0], lines[1]) {
@@ -144,11 +145,11 @@ func reach(v reflect.Value, at string, visit func(uintptr, string) bool) bool {
 func TestTimeoutsComeFromTheRun(t *testing.T) {
 	seen := map[int]bool{}
 	for seed := range uint64(40) {
-		ijon.Seed(seed)
+		probe.Seed(seed)
 		ijon.Node(1)
-		drawn, err := rand.Int(ijon.Reader{}, big.NewInt(4))
+		drawn, err := rand.Int(probe.Reader{}, big.NewInt(4))
 		must(err)
-		ijon.Seed(seed)
+		probe.Seed(seed)
 		ijon.Node(1)
 		raw := lonely(t, membership{voters: 3}, hard(1, 0, 1), nil) // it has drawn
 		ticks := 0

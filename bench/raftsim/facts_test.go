@@ -1,6 +1,6 @@
 package etcdraft
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import "github.com/ijongo/ijongo/runtime/tool/probe"
 
 // A fact is something that a run has done. That every fact is reached under
 // every class of settings shows that the harness exercises raft, and does not
@@ -48,10 +48,10 @@ var factNames = [facts]string{
 }
 
 // factBins has one bin for each fact under each class of settings.
-var factBins = func() (bins [facts][classes]ijon.ID) {
+var factBins = func() (bins [facts][classes]probe.ID) {
 	for f, name := range factNames {
 		for class := range classes {
-			bins[f][class] = ijon.Declare(ijon.VerbCover, name+" under"+className(class))
+			bins[f][class] = probe.Declare(probe.VerbCover, name+" under"+className(class))
 		}
 	}
 	return bins
@@ -59,15 +59,15 @@ var factBins = func() (bins [facts][classes]ijon.ID) {
 
 // Bins of the violations that unmodified raft shows.
 var (
-	loneBin    = ijon.Declare(ijon.VerbCover, staleReadLone)
-	removedBin = ijon.Declare(ijon.VerbCover, staleReadRemoved)
+	loneBin    = probe.Declare(probe.VerbCover, staleReadLone)
+	removedBin = probe.Declare(probe.VerbCover, staleReadRemoved)
 )
 
 // reach hits the bin of a fact under the settings of the run, once a run.
 func (c *cluster) reach(f fact) {
 	if c.reached>>f&1 == 0 {
 		c.reached |= 1 << f
-		ijon.Cover(factBins[f][c.conf.class()])
+		probe.Cover(factBins[f][c.conf.class()])
 	}
 }
 

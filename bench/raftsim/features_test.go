@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"os"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A feature is a relation between the nodes, or of the run's history, with
@@ -36,19 +36,19 @@ var features = [numFeatures]feature{
 	{"history", (*cluster).past},
 }
 
-var featureIDs = func() (ids [numFeatures]ijon.ID) {
+var featureIDs = func() (ids [numFeatures]probe.ID) {
 	for i, f := range features {
-		ids[i] = ijon.Declare(ijon.VerbSet, f.name)
+		ids[i] = probe.Declare(probe.VerbSet, f.name)
 	}
 	return ids
 }()
 
 // Extremes: absolute values are for max slots.
 var (
-	maxEpochs     = ijon.Declare(ijon.VerbMax, "elections won")
-	maxTail       = ijon.Declare(ijon.VerbMax, "uncommitted tail")
-	maxDivergence = ijon.Declare(ijon.VerbMax, "divergent entries")
-	maxLag        = ijon.Declare(ijon.VerbMax, "commit lag")
+	maxEpochs     = probe.Declare(probe.VerbMax, "elections won")
+	maxTail       = probe.Declare(probe.VerbMax, "uncommitted tail")
+	maxDivergence = probe.Declare(probe.VerbMax, "divergent entries")
+	maxLag        = probe.Declare(probe.VerbMax, "commit lag")
 )
 
 // A situation is what features and covergroups remember between events.
@@ -79,14 +79,14 @@ func (c *cluster) observe() {
 	for i := range features {
 		if v := features[i].value(c, &s.view) + 1; v != s.reported[i] {
 			s.reported[i] = v
-			ijon.Set(featureIDs[i], ijon.HashUint(ijon.Hash, uint64(v)))
+			probe.Set(featureIDs[i], probe.HashUint(probe.Hash, uint64(v)))
 		}
 	}
-	ijon.MaxUint(maxEpochs, 0, uint64(c.epochs))
-	ijon.MaxUint(maxLag, 0, s.view.maxCommit-s.view.minCommit)
+	probe.MaxUint(maxEpochs, 0, uint64(c.epochs))
+	probe.MaxUint(maxLag, 0, s.view.maxCommit-s.view.minCommit)
 	if l := s.view.newest; l != nil {
-		ijon.MaxUint(maxTail, 0, l.log.last()-l.hard.GetCommit())
-		ijon.MaxUint(maxDivergence, 0, s.view.divergence)
+		probe.MaxUint(maxTail, 0, l.log.last()-l.hard.GetCommit())
+		probe.MaxUint(maxDivergence, 0, s.view.divergence)
 	}
 	if c.violation == nil && !c.ungrouped { // what fails an oracle is beyond the bins
 		c.sampleNodes()

@@ -6,8 +6,8 @@ import (
 	"math/rand"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var fingerprints = flag.Int("fingerprint", 100, "schedules of TestFingerprint")
@@ -26,7 +26,7 @@ func (f fingerprint) String() string {
 // the event that brought it and how often it came are the same. With -v it
 // prints the fingerprint; in an instrumented copy that is of raft's, too.
 func TestFingerprint(t *testing.T) {
-	ijon.Enable()
+	probe.Enable()
 	rng := rand.New(rand.NewSource(1))
 	c := newCluster()
 	var again, fresh fingerprint
@@ -43,36 +43,36 @@ func TestFingerprint(t *testing.T) {
 
 // add plays a schedule.
 func (f *fingerprint) add(c *cluster, data []byte) {
-	clear(ijon.Counters())
-	ijon.Begin(0)
+	clear(probe.Counters())
+	probe.Begin(0)
 	c.digesting = true
 	v := sim.NewPlayer(&format, c).Play(data)
-	ijon.End()
-	f.states = ijon.HashUint(f.states, c.digest)
+	probe.End()
+	f.states = probe.HashUint(f.states, c.digest)
 	if v != nil {
-		f.violations = ijon.HashString(ijon.HashUint(f.violations, uint64(v.Event)), v.Oracle+v.Detail)
+		f.violations = probe.HashString(probe.HashUint(f.violations, uint64(v.Event)), v.Oracle+v.Detail)
 	}
-	var r ijon.Run
-	for _, x := range r.Touched(ijon.Values, nil) {
+	var r probe.Run
+	for _, x := range r.Touched(probe.Values, nil) {
 		f.cells = hashed(f.cells, x.Element, uint64(x.Event), x.Value)
 	}
-	for _, x := range r.Touched(ijon.Pairs, nil) {
+	for _, x := range r.Touched(probe.Pairs, nil) {
 		f.pairs = hashed(f.pairs, x.Element, uint64(x.Event))
 	}
-	for _, x := range r.Touched(ijon.Slots, nil) {
+	for _, x := range r.Touched(probe.Slots, nil) {
 		f.slots = hashed(f.slots, uint64(x.ID), x.Element, x.Value, uint64(x.Event))
 	}
-	for _, x := range r.Touched(ijon.Bins, nil) {
+	for _, x := range r.Touched(probe.Bins, nil) {
 		f.bins = hashed(f.bins, x.Element, uint64(x.Event), x.Value)
 	}
-	for i, n := range ijon.Counters() {
+	for i, n := range probe.Counters() {
 		f.edges = hashed(f.edges, uint64(i), uint64(n))
 	}
 }
 
 func hashed(h uint64, values ...uint64) uint64 {
 	for _, v := range values {
-		h = ijon.HashUint(h, v)
+		h = probe.HashUint(h, v)
 	}
 	return h
 }

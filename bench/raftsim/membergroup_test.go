@@ -1,7 +1,7 @@
 package etcdraft
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 )
 
@@ -52,19 +52,19 @@ var nodeEvents = [numNodeEvents]string{
 	evCampaigns: "campaigns", evAnswers: "answers, removed",
 }
 
-var memberGroup = ijon.DeclareGroup(ijon.GroupSpec{
+var memberGroup = probe.DeclareGroup(probe.GroupSpec{
 	Name:    "member",
 	By:      "run, id",
-	Clauses: ijon.Clauses{Doc: "a node, at rest after each event that changed it"},
+	Clauses: probe.Clauses{Doc: "a node, at rest after each event that changed it"},
 	Points:  pointSpecs(nodePoints),
 	Events:  nodeEvents[:],
-	Crosses: []ijon.CrossSpec{{
-		ItemSpec: ijon.ItemSpec{Name: "role*lead*place*lag"},
-		Axes:     []ijon.AxisSpec{{Point: nRole}, {Point: nLead}, {Point: nPlace}, {Point: nLag}},
+	Crosses: []probe.CrossSpec{{
+		ItemSpec: probe.ItemSpec{Name: "role*lead*place*lag"},
+		Axes:     []probe.AxisSpec{{Point: nRole}, {Point: nLead}, {Point: nPlace}, {Point: nLag}},
 		Ignore:   impossibleStands(),
 	}},
-	Trans: []ijon.TransSpec{{ItemSpec: ijon.ItemSpec{Name: "role"}, Point: nRole, All: true, Paths: impossibleSteps()}},
-	Seqs: []ijon.SeqSpec{
+	Trans: []probe.TransSpec{{ItemSpec: probe.ItemSpec{Name: "role"}, Point: nRole, All: true, Paths: impossibleSteps()}},
+	Seqs: []probe.SeqSpec{
 		seq("answers after its removal", evLeads, until(evDown, evLeadsRemoved), until(evDown, evAnswers)),
 		seq("campaigns in vain", evCampaigns, until(evLeads, evCampaigns), until(evLeads, evCampaigns)),
 		seq("leads again", evLeads, then(evDown), then(evLeads)),
@@ -72,14 +72,14 @@ var memberGroup = ijon.DeclareGroup(ijon.GroupSpec{
 	},
 })
 
-func seq(name string, first int, rest ...ijon.SeqStep) ijon.SeqSpec {
-	return ijon.SeqSpec{ItemSpec: ijon.ItemSpec{Name: name}, Steps: append([]ijon.SeqStep{{Event: first}}, rest...)}
+func seq(name string, first int, rest ...probe.SeqStep) probe.SeqSpec {
+	return probe.SeqSpec{ItemSpec: probe.ItemSpec{Name: name}, Steps: append([]probe.SeqStep{{Event: first}}, rest...)}
 }
 
-func then(event int) ijon.SeqStep { return ijon.SeqStep{Event: event} }
+func then(event int) probe.SeqStep { return probe.SeqStep{Event: event} }
 
 // until is an event before which the other may not happen.
-func until(other, event int) ijon.SeqStep { return ijon.SeqStep{Event: event, Forbid: []int{other}} }
+func until(other, event int) probe.SeqStep { return probe.SeqStep{Event: event, Forbid: []int{other}} }
 
 func impossibleStands() (tuples [][]int) {
 	for role := range nodePoints[nRole].bins {
@@ -112,9 +112,9 @@ func possible(role, lead, place int) bool {
 
 // impossibleSteps are those from a node that is down to any role but follower: in the
 // event that starts a node, its clock does not run and no message reaches it.
-func impossibleSteps() (paths []ijon.PathSpec) {
+func impossibleSteps() (paths []probe.PathSpec) {
 	for _, to := range []raft.StateType{raft.StateCandidate, raft.StateLeader, raft.StatePreCandidate} {
-		paths = append(paths, ijon.PathSpec{Kind: ijon.Ignore, Steps: []ijon.StepSpec{{Bin: int(downRole)}, {Bin: int(to)}}})
+		paths = append(paths, probe.PathSpec{Kind: probe.Ignore, Steps: []probe.StepSpec{{Bin: int(downRole)}, {Bin: int(to)}}})
 	}
 	return paths
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -413,19 +414,19 @@ func (n *node) crashIn(at crashPoint, rd raft.Ready) crashed {
 
 // link extends the hash chain by an entry.
 func link(chain uint64, e *pb.Entry) uint64 {
-	return ijon.HashUint(chain, entryHash(e))
+	return probe.HashUint(chain, entryHash(e))
 }
 
 func entryHash(e *pb.Entry) uint64 {
-	h := ijon.HashUint(ijon.Hash, e.GetTerm())
-	h = ijon.HashUint(h, uint64(e.GetType()))
+	h := probe.HashUint(probe.Hash, e.GetTerm())
+	h = probe.HashUint(h, uint64(e.GetType()))
 	data := e.GetData()
-	h = ijon.HashUint(h, uint64(len(data)))
+	h = probe.HashUint(h, uint64(len(data)))
 	for ; len(data) >= 8; data = data[8:] {
-		h = ijon.HashUint(h, binary.LittleEndian.Uint64(data))
+		h = probe.HashUint(h, binary.LittleEndian.Uint64(data))
 	}
 	for _, b := range data {
-		h = ijon.HashUint(h, uint64(b))
+		h = probe.HashUint(h, uint64(b))
 	}
 	return h
 }

@@ -3,8 +3,8 @@ package etcdraft
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -34,7 +34,7 @@ func healthy(t *testing.T) *cluster {
 func (c *cluster) playEvents(data []byte) *sim.Violation {
 	config := make([]byte, configBytes)
 	format.Configuration(data, config)
-	ijon.Seed(format.Seed(data))
+	probe.Seed(format.Seed(data))
 	c.Begin(config)
 	for i := range format.Events(data) {
 		if v := c.Play(format.Event(data, i)); v != nil {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -67,26 +67,26 @@ func (w *witness) Save(old any) any {
 // messages on the wire, and what oracles, facts, features and groups remember.
 func (w *witness) hash() uint64 {
 	c := w.cluster
-	h := ijon.HashUint(c.digest, c.reached)
+	h := probe.HashUint(c.digest, c.reached)
 	for _, v := range [...]uint64{uint64(c.known), c.proposals, c.applied, uint64(c.epochs), uint64(c.history.answered)} {
-		h = ijon.HashUint(h, v)
+		h = probe.HashUint(h, v)
 	}
 	for _, v := range c.state.reported {
-		h = ijon.HashUint(h, uint64(v))
+		h = probe.HashUint(h, uint64(v))
 	}
 	for _, v := range c.state.bins {
-		h = ijon.HashInt(h, int64(v))
+		h = probe.HashInt(h, int64(v))
 	}
 	for i := range c.state.samples {
-		h = ijon.HashAny(h, c.state.samples[i])
+		h = probe.HashAny(h, c.state.samples[i])
 	}
 	c.net.Visit(func(from, to int, msg any) {
 		m := msg.(*pb.Message)
 		for _, v := range [...]uint64{uint64(from<<8 | to), uint64(m.GetType()), m.GetTerm(), m.GetIndex(), m.GetLogTerm(), m.GetCommit()} {
-			h = ijon.HashUint(h, v)
+			h = probe.HashUint(h, v)
 		}
 		for _, e := range m.GetEntries() {
-			h = ijon.HashUint(h, entryHash(e))
+			h = probe.HashUint(h, entryHash(e))
 		}
 	})
 	return h
@@ -103,20 +103,20 @@ type outcome struct {
 
 // run plays an input as an engine does, and returns the outcome from an event on.
 func (w *witness) run(p *sim.Player, data []byte) *outcome {
-	clear(ijon.Counters())
+	clear(probe.Counters())
 	w.trace = w.trace[:0]
-	ijon.Begin(0)
+	probe.Begin(0)
 	v := p.Play(data)
-	ijon.End()
-	o := &outcome{trace: slices.Clone(w.trace), violation: fmt.Sprint(v), edges: slices.Clone(ijon.Counters())}
-	var run ijon.Run
-	for _, c := range run.Touched(ijon.Values, nil) {
+	probe.End()
+	o := &outcome{trace: slices.Clone(w.trace), violation: fmt.Sprint(v), edges: slices.Clone(probe.Counters())}
+	var run probe.Run
+	for _, c := range run.Touched(probe.Values, nil) {
 		o.hits = append(o.hits, fmt.Sprint("cell ", c, c.Value))
 	}
-	for _, b := range run.Touched(ijon.Bins, nil) {
+	for _, b := range run.Touched(probe.Bins, nil) {
 		o.hits = append(o.hits, fmt.Sprint("bin ", b, b.Value))
 	}
-	for _, s := range run.Touched(ijon.Slots, nil) {
+	for _, s := range run.Touched(probe.Slots, nil) {
 		o.hits = append(o.hits, fmt.Sprint("slot ", s))
 	}
 	slices.Sort(o.hits)
@@ -150,49 +150,49 @@ func (o *outcome) check(t *testing.T, part *outcome, from int) {
 // -saves 10000 takes some minutes.
 func TestSaved(t *testing.T) {
 	needsSaver(t)
-	ijon.Enable()
+	probe.Enable()
 	w := &witness{cluster: newCluster(), saved: map[string]int{}}
 	w.digesting = true
 	p := sim.NewPlayer(&format, w)
-	defer ijon.Snapshots(nil)
+	defer probe.Snapshots(nil)
 	rng := rand.New(rand.NewSource(1))
 	random := func(events int) []byte { return sim.Random(rng, format.Layout(), events, nil) }
-	var first, second, third ijon.Saved
+	var first, second, third probe.Saved
 	for range *saves {
 		events := []int{30, 200, 400, 800}[rng.Intn(4)]
 		data := random(events)
 		at := 1 + rng.Intn(events)
-		ijon.Run{}.ResumeFrom(nil)
-		ijon.Run{}.SaveAt(at, &first)
+		probe.Run{}.ResumeFrom(nil)
+		probe.Run{}.SaveAt(at, &first)
 		whole := w.run(p, data)
 		if !first.Ready() { // a violation ended it before
 			continue
 		}
-		resume := func(from *ijon.Saved, data []byte) *outcome {
-			ijon.Run{}.ResumeFrom(from)
+		resume := func(from *probe.Saved, data []byte) *outcome {
+			probe.Run{}.ResumeFrom(from)
 			return w.run(p, data)
 		}
 		whole.check(t, resume(&first, data), at)
 		if rng.Intn(2) == 0 {
-			ijon.Run{}.SaveAt(1+rng.Intn(100), &third)
+			probe.Run{}.SaveAt(1+rng.Intn(100), &third)
 			resume(nil, random(100))
 		}
 		// On from there otherwise, and then again.
 		resume(&first, append(slices.Clip(data[:len(data)-(events-at)*4]), random(100)[16:]...))
 		later := at + rng.Intn(events-at+1)
-		ijon.Run{}.SaveAt(later, &second)
+		probe.Run{}.SaveAt(later, &second)
 		whole.check(t, resume(&first, data), at)
 		if second.Ready() {
 			whole.check(t, resume(&second, data), later)
 			if third.Ready() {
 				resume(&third, random(100))
 			}
-			ijon.Run{}.SaveAt(later, &first) // over the state that it begins with
+			probe.Run{}.SaveAt(later, &first) // over the state that it begins with
 			whole.check(t, resume(&first, data), at)
 			whole.check(t, resume(&first, data), later)
 		}
 	}
-	ijon.Run{}.ResumeFrom(nil)
+	probe.Run{}.ResumeFrom(nil)
 	t.Logf("saved: %v", w.saved)
 	if want := 2 + classes + 9; len(w.saved) != want {
 		t.Errorf("saved %d sorts of states, want %d", len(w.saved), want)
@@ -204,38 +204,38 @@ func TestSaved(t *testing.T) {
 // that it has seen before.
 func TestSavedTimeline(t *testing.T) {
 	needsSaver(t)
-	ijon.Enable()
+	probe.Enable()
 	w := &witness{cluster: newCluster(), saved: map[string]int{}}
 	p := sim.NewPlayer(&format, w)
-	defer ijon.Snapshots(nil)
-	defer ijon.Trace(nil)
+	defer probe.Snapshots(nil)
+	defer probe.Trace(nil)
 	rng := rand.New(rand.NewSource(2))
 	var lines []string
-	ijon.Trace(func(line string) {
+	probe.Trace(func(line string) {
 		if !strings.HasPrefix(line, "    ijon ") {
 			lines = append(lines, line)
 		}
 	})
-	var state ijon.Saved
+	var state probe.Saved
 	for range 30 {
 		data := sim.Random(rng, format.Layout(), 200, nil)
 		at := 1 + rng.Intn(200)
 		lines = nil
-		ijon.Run{}.ResumeFrom(nil)
-		ijon.Run{}.SaveAt(at, &state)
+		probe.Run{}.ResumeFrom(nil)
+		probe.Run{}.SaveAt(at, &state)
 		w.run(p, data)
 		if !state.Ready() {
 			continue
 		}
 		whole := lines
 		lines = nil
-		ijon.Run{}.ResumeFrom(&state)
+		probe.Run{}.ResumeFrom(&state)
 		w.run(p, data)
 		if n := len(whole) - len(lines); n < 0 || !slices.Equal(whole[n:], lines) {
 			t.Fatalf("saved after %d events: another timeline", at)
 		}
 	}
-	ijon.Run{}.ResumeFrom(nil)
+	probe.Run{}.ResumeFrom(nil)
 }
 
 // BenchmarkSave saves and loads the states that random schedules of 400 events

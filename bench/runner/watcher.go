@@ -6,8 +6,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -42,11 +42,11 @@ func newWatcher(j *Job, d *wire.Description, replay replayer) *watcher {
 
 // binNames names the wanted bins of covergroups, as in "election: cross node.roles leader,candidate".
 // The first word is the goal.
-func binNames(items []ijon.Item) (names []string) {
+func binNames(items []probe.Item) (names []string) {
 	for _, i := range items {
 		for _, b := range i.Bins {
 			name := ""
-			if i.Group != "" && b.Kind == ijon.Wanted {
+			if i.Group != "" && b.Kind == probe.Wanted {
 				name = fmt.Sprintf("%s: %s %s.%s %s", i.Goal, i.Kind, i.Group, i.Name, b.Name)
 			}
 			names = append(names, name)

@@ -9,7 +9,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // bins compares what the processes that had DIR as their IJONGO_COVERDIR have
@@ -33,9 +33,9 @@ func bins(ts *testscript.TestScript, neg bool, args []string) {
 		for _, bin := range item.Bins {
 			mark := ""
 			switch {
-			case bin.Kind == ijon.Info && bin.Hits == 0:
+			case bin.Kind == probe.Info && bin.Hits == 0:
 				continue
-			case bin.Kind == ijon.Never:
+			case bin.Kind == probe.Never:
 				mark = "!"
 			}
 			fmt.Fprintf(&b, " %s=%d%s", strings.ReplaceAll(bin.Name, " ", ""), bin.Hits, mark)

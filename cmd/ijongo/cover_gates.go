@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // gates are the limits that make ijongo cover and ijongo test fail.
@@ -73,7 +73,7 @@ func (g *gates) hasLost(p *cover.Profile, stderr io.Writer) (lost bool, _ error)
 	shared := base.Score().Wanted
 	for _, c := range cover.Diff(base, p) {
 		switch {
-		case c.Kind == cover.Gone && c.Bin.Kind == ijon.Wanted:
+		case c.Kind == cover.Gone && c.Bin.Kind == probe.Wanted:
 			shared--
 		case c.Kind == cover.Lost && !c.Item.Rare:
 			lost = true

@@ -88,7 +88,7 @@ var mayBeLinked = regexp.MustCompile(
 
 // TestUsersSeeOnlyWhatIsPromised: a link from a page for users would make its target a part of the manual.
 func TestUsersSeeOnlyWhatIsPromised(t *testing.T) {
-	for _, inner := range []string{"annot/doc.go", "internal/cover/doc.go", "runtime/tool/wire/doc.go", "runtime/near.go"} {
+	for _, inner := range []string{"annot/doc.go", "internal/cover/doc.go", "runtime/tool/wire/doc.go", "runtime/tool/probe/near.go"} {
 		if mayBeLinked.MatchString(inner) {
 			t.Fatalf("%s may be linked", inner)
 		}

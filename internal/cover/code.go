@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Code says which code a campaign has run. The manifest of its profile does not: most fixes leave
@@ -85,7 +85,7 @@ func (p *Profile) ForgetViolations() (violated []*Item) {
 		violated = append(violated, i)
 		whole := i.broken()
 		for k := range i.Bins {
-			if b := &i.Bins[k]; whole || b.Kind == ijon.Never {
+			if b := &i.Bins[k]; whole || b.Kind == probe.Never {
 				b.Hits, b.First, b.When = 0, "", 0
 			}
 		}

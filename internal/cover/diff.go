@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Change is a bin that differs between two profiles.
@@ -39,7 +39,7 @@ func Diff(from, to *Profile) (list []Change) {
 				n = was.bin(at, j, b.Name)
 			}
 			if !ok || n == len(from.Items[at].Bins) {
-				if b.Kind != ijon.Info {
+				if b.Kind != probe.Info {
 					list = append(list, Change{New, i, b, 0, b.Hits})
 				}
 				continue
@@ -60,9 +60,9 @@ func change(wasOf *Item, was *Bin, isOf *Item, is *Bin) string {
 		return Lost
 	case wasOf.Hole(was) && isOf.Covered(is):
 		return Gained
-	case is.Kind == ijon.Never && is.Hits > 0 && was.Hits == 0:
+	case is.Kind == probe.Never && is.Hits > 0 && was.Hits == 0:
 		return Violated
-	case is.Kind == ijon.Never && is.Hits == 0 && was.Hits > 0 && (!isOf.Vacuous() || isOf.Kind == string(ijon.VerbUnreachable)): // it has no bin for holding
+	case is.Kind == probe.Never && is.Hits == 0 && was.Hits > 0 && (!isOf.Vacuous() || isOf.Kind == string(probe.VerbUnreachable)): // it has no bin for holding
 		return Fixed
 	}
 	return ""
@@ -75,7 +75,7 @@ func gone(from, to *Profile) (list []Change) {
 		at, ok := is.item(k, i)
 		for j := range i.Bins {
 			b := &i.Bins[j]
-			if b.Kind != ijon.Info && (!ok || is.bin(at, j, b.Name) == len(to.Items[at].Bins)) {
+			if b.Kind != probe.Info && (!ok || is.bin(at, j, b.Name) == len(to.Items[at].Bins)) {
 				list = append(list, Change{Gone, i, b, b.Hits, 0})
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/internal/migrate"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // FileName is the name of a profile in the directory of a campaign or test.
@@ -153,8 +153,8 @@ func (p *Profile) check() error {
 func (i *Item) check() error {
 	for k := range i.Bins {
 		b := &i.Bins[k]
-		if b.Kind != ijon.Wanted && b.Kind != ijon.Never && b.Kind != ijon.Info {
-			return fmt.Errorf("bin %s is of kind %q (there are %s, %s and none)", b.Name, b.Kind, ijon.Never, ijon.Info)
+		if b.Kind != probe.Wanted && b.Kind != probe.Never && b.Kind != probe.Info {
+			return fmt.Errorf("bin %s is of kind %q (there are %s, %s and none)", b.Name, b.Kind, probe.Never, probe.Info)
 		}
 		if len(b.At) == 0 {
 			continue

@@ -12,7 +12,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var update = flag.Bool("update", false, "write the golden files")
@@ -23,9 +23,9 @@ func cluster() *Profile {
 		Module: "example.com/m", Manifest: "0123456789abcdef", Runs: 4200, Time: 90 * time.Second,
 		Items: []*Item{
 			{Kind: "always", Package: "example.com/m", Name: "n >= 0", Key: "example.com/m.Play#1", Expr: "n >= 0", Pos: "m.go:7:2",
-				Bins: []Bin{{Name: "evaluated", Kind: ijon.Info, Hits: 12}, {Name: "true", Hits: 12, First: "a1", When: time.Second}, {Name: "false", Kind: ijon.Never}}},
+				Bins: []Bin{{Name: "evaluated", Kind: probe.Info, Hits: 12}, {Name: "true", Hits: 12, First: "a1", When: time.Second}, {Name: "false", Kind: probe.Never}}},
 			{Kind: "sometimes", Package: "example.com/m", Name: "full", Key: "example.com/m:full", Expr: "n == 8", Pos: "m.go:8:2", Rare: true,
-				Bins: []Bin{{Name: "evaluated", Kind: ijon.Info}, {Name: "true"}}},
+				Bins: []Bin{{Name: "evaluated", Kind: probe.Info}, {Name: "true"}}},
 			{Kind: "point", Package: "example.com/m", Group: "node", Name: "role", Key: "example.com/m:node.point.role", Expr: "r.state", Pos: "m.go:9:2", AtLeast: 2, Weight: 3, Goal: "election", Doc: `what "it" is`,
 				Bins: []Bin{{Name: "follower", Hits: 30, First: "a1", When: 1500 * time.Millisecond}, {Name: "candidate", Hits: 1, First: "b2", When: 2 * time.Second}, {Name: "leader"}}},
 			{Kind: "point", Package: "example.com/m", Group: "node", Name: "lag", Key: "example.com/m:node.point.lag", Expr: "last - commit", Pos: "m.go:10:2", Observe: true,
@@ -37,7 +37,7 @@ func cluster() *Profile {
 				Axes: []Axis{{Name: "from", Bins: []string{"follower", "candidate", "leader"}}, {Name: "to", Bins: []string{"follower", "candidate", "leader"}}},
 				Bins: []Bin{{Name: "follower=>candidate", At: []int{0, 1}, Hits: 1, First: "b2"}, {Name: "candidate=>leader", At: []int{1, 2}}}},
 			{Kind: "seq", Package: "example.com/m", Group: "node", Name: "win", Key: "example.com/m:node.seq.win", Expr: "a ~> b", Pos: "m.go:13:2",
-				Bins: []Bin{{Name: "1/2 role == Candidate", Hits: 1, First: "b2"}, {Name: "2/2 role == Leader"}, {Name: "vacuous", Kind: ijon.Info, Hits: 30}}},
+				Bins: []Bin{{Name: "1/2 role == Candidate", Hits: 1, First: "b2"}, {Name: "2/2 role == Leader"}, {Name: "vacuous", Kind: probe.Info, Hits: 30}}},
 		},
 		Edges: []*Edge{
 			{"example.com/m", "Play", "func", "m.go:6:20", 12},

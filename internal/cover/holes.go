@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Hole is a wanted bin that is not covered, or several of a cross that have
@@ -61,7 +61,7 @@ func (i *Item) single(k int) Hole {
 func (i *Item) wide(mask uint, left map[int]bool) (holes []Hole) {
 	var wanted []int
 	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Kind == ijon.Wanted && len(b.At) == len(i.Axes) {
+		if b := &i.Bins[k]; b.Kind == probe.Wanted && len(b.At) == len(i.Axes) {
 			wanted = append(wanted, k)
 		}
 	}
@@ -125,7 +125,7 @@ func (i *Item) From(k int) *Bin {
 		return hole
 	}
 	if i.Property() && i.Vacuous() {
-		for _, miss := range slices.Backward((*ijon.Item)(i).Stages()[0].Missed) {
+		for _, miss := range slices.Backward((*probe.Item)(i).Stages()[0].Missed) {
 			if b := &i.Bins[miss.Bin]; b.Hits > 0 {
 				return b
 			}
@@ -163,7 +163,7 @@ const (
 func (i *Item) distance(a, b int) int {
 	apart := max(a-b, b-a)
 	from, to := &i.Bins[a], &i.Bins[b]
-	if to.Kind == ijon.Info {
+	if to.Kind == probe.Info {
 		apart += far
 	}
 	switch i.Kind {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // product is a cross of these axes of which all bins but the warm are cold.
@@ -72,7 +72,7 @@ func TestNearest(t *testing.T) {
 	p := cluster()
 	trans := &Item{Kind: "trans", Bins: []Bin{{Name: "A=>B"}, {Name: "C=>A", Hits: 1}, {Name: "A=>C", Hits: 1}, {Name: "D=>A"}, {Name: "A=>B=>D"}, {Name: "E=>F"}}}
 	maybe := &Item{Kind: "maybe", Bins: []Bin{{Name: "true"}, {Name: "false", Hits: 9}}}
-	point := &Item{Kind: "point", Bins: []Bin{{Name: "0", Hits: 1}, {Name: "1"}, {Name: "2"}, {Name: "3", Hits: 1}, {Name: "outside", Kind: ijon.Info, Hits: 4}}}
+	point := &Item{Kind: "point", Bins: []Bin{{Name: "0", Hits: 1}, {Name: "1"}, {Name: "2"}, {Name: "3", Hits: 1}, {Name: "outside", Kind: probe.Info, Hits: 4}}}
 	for _, c := range []struct {
 		item *Item
 		bin  string

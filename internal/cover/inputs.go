@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/migrate"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // InputsName is the path, in the directory of a campaign, of the list of what each
@@ -77,7 +77,7 @@ func (p *Profile) WantedOf(inputs []Input) []Input {
 	wanted := make([]bool, 0, p.Bins())
 	for _, i := range p.Items {
 		for k := range i.Bins {
-			wanted = append(wanted, i.Bins[k].Kind == ijon.Wanted)
+			wanted = append(wanted, i.Bins[k].Kind == probe.Wanted)
 		}
 	}
 	list := make([]Input, len(inputs))

@@ -3,7 +3,7 @@ package cover
 import (
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Label returns the name of a bin of the item for people. The label of a bin of a cross names its points, as in
@@ -37,7 +37,7 @@ func (i *Item) HoleLabel(b *Bin) string {
 		return "never with its condition true"
 	case b.Name == "hit":
 		return "not hit"
-	case i.Kind == string(ijon.VerbAlways):
+	case i.Kind == string(probe.VerbAlways):
 		return "never evaluated"
 	}
 	return "never " + b.Name

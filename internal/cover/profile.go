@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -25,16 +25,16 @@ type Profile struct {
 }
 
 // An Item is an item as the program declares it, with what was covered of it.
-type Item ijon.Item
+type Item probe.Item
 
 // A Bin counts how often one situation occurred.
-type Bin = ijon.Bin
+type Bin = probe.Bin
 
 // An Axis is a dimension of a cross.
-type Axis = ijon.Axis
+type Axis = probe.Axis
 
 // Items makes items of a profile of those that a program declares.
-func Items(declared []ijon.Item) []*Item {
+func Items(declared []probe.Item) []*Item {
 	list := make([]*Item, len(declared))
 	for k, d := range declared {
 		d.Bins = slices.Clone(d.Bins)
@@ -95,10 +95,10 @@ func (i *Item) Property() bool {
 }
 
 // Difference reports whether the item says that old and new code differ. Its first bin counts how often.
-func (i *Item) Difference() bool { return i.Goal == ijon.ChangeGoal && i.Kind == "sometimes" }
+func (i *Item) Difference() bool { return i.Goal == probe.ChangeGoal && i.Kind == "sometimes" }
 
 // Title returns the name of the item with its group: GROUP.NAME, or NAME.
-func (i *Item) Title() string { return (*ijon.Item)(i).Title() }
+func (i *Item) Title() string { return (*probe.Item)(i).Title() }
 
 // Least returns how many hits cover a bin of the item, at least 1.
 func (i *Item) Least() uint64 { return uint64(max(1, i.AtLeast)) }
@@ -109,26 +109,26 @@ func (i *Item) Factor() int { return max(1, i.Weight) }
 // Covered reports whether b, a bin of the item, is wanted and has enough hits. What must
 // always hold is not covered once it was false.
 func (i *Item) Covered(b *Bin) bool {
-	return b.Kind == ijon.Wanted && b.Hits >= i.Least() && !i.broken()
+	return b.Kind == probe.Wanted && b.Hits >= i.Least() && !i.broken()
 }
 
 // Hole reports whether b, a bin of the item, is wanted and has too few hits, or is the
 // violation of what must always hold.
 func (i *Item) Hole(b *Bin) bool {
 	if i.broken() {
-		return b.Kind == ijon.Never && b.Hits > 0
+		return b.Kind == probe.Never && b.Hits > 0
 	}
-	return b.Kind == ijon.Wanted && b.Hits < i.Least()
+	return b.Kind == probe.Wanted && b.Hits < i.Least()
 }
 
 func (i *Item) broken() bool {
-	return ijon.Verb(i.Kind).Asserts() && i.Violated() != nil
+	return probe.Verb(i.Kind).Asserts() && i.Violated() != nil
 }
 
 // Violated returns the first never bin of the item that was hit, or nil.
 func (i *Item) Violated() *Bin {
 	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Kind == ijon.Never && b.Hits > 0 {
+		if b := &i.Bins[k]; b.Kind == probe.Never && b.Hits > 0 {
 			return b
 		}
 	}
@@ -143,7 +143,7 @@ func (i *Item) Vacuous() bool {
 	case "cross", "trans":
 		return false
 	case "seq": // its info bins count the samples at which it was not in progress
-		return i.hits(func(b *Bin) bool { return b.Kind != ijon.Info }) == 0
+		return i.hits(func(b *Bin) bool { return b.Kind != probe.Info }) == 0
 	}
 	return !i.WasVisited()
 }

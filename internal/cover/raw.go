@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/migrate"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // rawFiles lists the processes that wrote coverage to a directory, each by the path of
@@ -90,7 +90,7 @@ type rawReader struct {
 	hash     string  // of the manifest
 	edges    []*Edge // as it names them
 	text     []byte  // of the last BASE.json
-	desc     ijon.Description
+	desc     probe.Description
 	bins     int // of desc
 }
 
@@ -178,12 +178,12 @@ func (r *rawReader) describe(path string) error {
 	if bytes.Equal(text, r.text) {
 		return nil
 	}
-	var d ijon.Description
+	var d probe.Description
 	if err := json.Unmarshal(text, &d); err != nil {
 		return fmt.Errorf("%s: %w (it is truncated, or is no coverage)", path, err)
 	}
-	if d.Format != ijon.CoverageFormat {
-		return fmt.Errorf("%s: format %q, and this ijongo reads %q", path, d.Format, ijon.CoverageFormat)
+	if d.Format != probe.CoverageFormat {
+		return fmt.Errorf("%s: format %q, and this ijongo reads %q", path, d.Format, probe.CoverageFormat)
 	}
 	migrate.AddAxes(d.Items)
 	n := 0

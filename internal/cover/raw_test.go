@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // writeRaw leaves in dir what a process whose coverage is p would leave, and
@@ -55,7 +55,7 @@ func writeRaw(t testing.TB, dir, base string, p *Profile) {
 	}
 	sum := sha256.Sum256(manifest)
 	const at = 64
-	desc, err := json.Marshal(map[string]any{"Format": ijon.CoverageFormat, "Manifest": hex.EncodeToString(sum[:8]), "Module": p.Module, "Edges": len(edges), "EdgesAt": at, "Items": items})
+	desc, err := json.Marshal(map[string]any{"Format": probe.CoverageFormat, "Manifest": hex.EncodeToString(sum[:8]), "Module": p.Module, "Edges": len(edges), "EdgesAt": at, "Items": items})
 	if err != nil {
 		t.Fatal(err)
 	}

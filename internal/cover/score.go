@@ -1,6 +1,6 @@
 package cover
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import "github.com/ijongo/ijongo/runtime/tool/probe"
 
 // A Score says how much is covered.
 type Score struct {
@@ -16,7 +16,7 @@ type Score struct {
 func (s *Score) Add(i *Item) {
 	wanted, covered := 0, 0
 	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Kind == ijon.Wanted {
+		if b := &i.Bins[k]; b.Kind == probe.Wanted {
 			wanted++
 			if i.Covered(b) {
 				covered++

@@ -3,7 +3,7 @@ package cover
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestScore(t *testing.T) {
@@ -27,7 +27,7 @@ func close(a, b float64) bool { return a-b < 1e-9 && b-a < 1e-9 }
 func TestScoreIsFullWhenAllIsMet(t *testing.T) {
 	rare := &Item{Kind: "sometimes", Rare: true, Bins: []Bin{{Name: "true"}}}
 	third := &Item{Kind: "point", Weight: 3, Bins: []Bin{{Name: "0", Hits: 1}, {Name: "1", Hits: 1}, {Name: "2", Hits: 1}}}
-	none := &Item{Kind: "unreachable", Bins: []Bin{{Name: "reached", Kind: ijon.Never}}}
+	none := &Item{Kind: "unreachable", Bins: []Bin{{Name: "reached", Kind: probe.Never}}}
 	for _, c := range []struct {
 		items           []*Item
 		percent, demand float64

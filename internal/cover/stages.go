@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Stage says what has happened at a stage of a suspicion, or at an annotation. Its numbers count times, and not runs.
@@ -32,21 +32,21 @@ type Ending struct {
 }
 
 // IsSuspicion reports whether the item is a seq of places.
-func (i *Item) IsSuspicion() bool { return (*ijon.Item)(i).IsSuspicion() }
+func (i *Item) IsSuspicion() bool { return (*probe.Item)(i).IsSuspicion() }
 
 // Stages returns the stages of a suspicion. Any other item has one, whose conditions are its clause if.
 func (i *Item) Stages() (list []Stage) {
-	for _, bins := range (*ijon.Item)(i).Stages() {
-		s := Stage{Text: bins.Text, Passed: i.hits(func(b *Bin) bool { return b.Kind != ijon.Info })}
+	for _, bins := range (*probe.Item)(i).Stages() {
+		s := Stage{Text: bins.Text, Passed: i.hits(func(b *Bin) bool { return b.Kind != probe.Info })}
 		switch {
 		case i.IsSuspicion():
 			s.Passed, s.Dropped = i.Bins[bins.Passed].Hits, i.Bins[bins.Dropped].Hits
 			s.Came = s.Passed
-		case i.Kind == string(ijon.VerbSometimes):
+		case i.Kind == string(probe.VerbSometimes):
 			s.Conditions = []Condition{{"its expression", s.Passed}}
 			s.Came = i.hits(func(b *Bin) bool { return b.Name == "evaluated" })
 		default:
-			s.Came = s.Passed + i.hits(func(b *Bin) bool { return b.Kind == ijon.Info && !i.isMiss(b) })
+			s.Came = s.Passed + i.hits(func(b *Bin) bool { return b.Kind == probe.Info && !i.isMiss(b) })
 		}
 		for _, miss := range slices.Backward(bins.Missed) {
 			s.Conditions = slices.Insert(s.Conditions, 0, Condition{miss.Text, s.Came})
@@ -72,7 +72,7 @@ func (i *Item) hits(counts func(*Bin) bool) (sum uint64) {
 
 // isMiss reports whether a bin of an item that is no suspicion counts a false part of its clause if.
 func (i *Item) isMiss(b *Bin) bool {
-	return b.Kind == ijon.Info && slices.ContainsFunc((*ijon.Item)(i).Stages()[0].Missed, func(r ijon.Reason) bool { return &i.Bins[r.Bin] == b })
+	return b.Kind == probe.Info && slices.ContainsFunc((*probe.Item)(i).Stages()[0].Missed, func(r probe.Reason) bool { return &i.Bins[r.Bin] == b })
 }
 
 // WasVisited reports whether an item that is no suspicion has a hit in any bin, other than for a false clause if.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/migrate"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 const storedDir = "../../testdata/stored/format1/"
@@ -73,7 +73,7 @@ item trans orphan group=h key=o
 	want := &Profile{Runs: 3, Time: 1500 * time.Millisecond, Items: []*Item{
 		{Kind: "point", Name: "a=b c", Group: "g", Key: `k "1"`, Forgotten: true,
 			Doc: "two\nlines", AtLeast: 2, Weight: 3, Rare: true, Observe: true,
-			Bins: []Bin{{Hits: 7, First: "a1", When: 2 * time.Millisecond, Only: "one side"}, {Name: "x=y", Kind: ijon.Never}}},
+			Bins: []Bin{{Hits: 7, First: "a1", When: 2 * time.Millisecond, Only: "one side"}, {Name: "x=y", Kind: probe.Never}}},
 		{Kind: "trans", Name: "named", Group: "g", Key: "t", Axes: []Axis{{Name: "from", Bins: states}, {Name: "to", Bins: states}},
 			Bins: []Bin{{Name: "=>x=y", At: []int{0, 1}}}},
 		{Kind: "trans", Name: "orphan", Group: "h", Key: "o", Bins: []Bin{{Name: "a=>b", Hits: 1}}},

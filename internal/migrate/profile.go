@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/fspath"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A profile is the content of a profile of coverage, as far as the text format and its export have it.
@@ -19,7 +19,7 @@ type profile struct {
 	Format, Module, Manifest string
 	Runs                     uint64
 	Time                     time.Duration
-	Items                    []ijon.Item
+	Items                    []probe.Item
 	Edges                    []*edge
 }
 
@@ -63,7 +63,7 @@ func parseExport(name string, text []byte) (*profile, error) {
 	var export struct {
 		profile
 		Items []struct {
-			ijon.Item
+			probe.Item
 			Crowded bool
 		}
 	}
@@ -85,7 +85,7 @@ func Code(text []byte) []byte { return setFormat(text, oldCodeFormat, `"ijongo c
 
 // AddAxes gives axes to the transitions that have none, as in a text profile and in the raw coverage of the same
 // release. Both axes have the bins of the point whose transitions are counted.
-func AddAxes(items []ijon.Item) {
+func AddAxes(items []probe.Item) {
 	for k := range items {
 		if i := &items[k]; i.Kind == "trans" && len(i.Axes) == 0 {
 			addAxes(i, pointOf(i, items))
@@ -93,16 +93,16 @@ func AddAxes(items []ijon.Item) {
 	}
 }
 
-func addAxes(trans *ijon.Item, point ijon.Item) {
+func addAxes(trans *probe.Item, point probe.Item) {
 	var states []string
 	for _, b := range point.Bins {
-		if b.Kind != ijon.Info {
+		if b.Kind != probe.Info {
 			states = append(states, b.Name)
 		}
 	}
-	isOutside := func(b ijon.Bin) bool { return len(b.At) > 0 && slices.Max(b.At) >= len(states) }
+	isOutside := func(b probe.Bin) bool { return len(b.At) > 0 && slices.Max(b.At) >= len(states) }
 	if len(states) > 0 && !slices.ContainsFunc(trans.Bins, isOutside) {
-		trans.Axes = []ijon.Axis{{Name: "from", Bins: states}, {Name: "to", Bins: slices.Clone(states)}}
+		trans.Axes = []probe.Axis{{Name: "from", Bins: states}, {Name: "to", Bins: slices.Clone(states)}}
 		return
 	}
 	for k := range trans.Bins {
@@ -112,13 +112,13 @@ func addAxes(trans *ijon.Item, point ijon.Item) {
 
 // pointOf returns the point whose transitions an item counts, or the zero item. That is the one that its
 // expression or else its name refers to, or else one after whose bins a transition is named.
-func pointOf(trans *ijon.Item, items []ijon.Item) ijon.Item {
+func pointOf(trans *probe.Item, items []probe.Item) probe.Item {
 	written, _, _ := strings.Cut(trans.Expr, ":")
 	written = strings.TrimSpace(written[strings.LastIndexByte(written, '=')+1:])
-	for _, match := range []func(ijon.Item) bool{
-		func(p ijon.Item) bool { return p.Name == written || p.Title() == written },
-		func(p ijon.Item) bool { return p.Name == trans.Name },
-		func(p ijon.Item) bool { return hasTransition(trans, p.Bins) },
+	for _, match := range []func(probe.Item) bool{
+		func(p probe.Item) bool { return p.Name == written || p.Title() == written },
+		func(p probe.Item) bool { return p.Name == trans.Name },
+		func(p probe.Item) bool { return hasTransition(trans, p.Bins) },
 	} {
 		for _, p := range items {
 			if p.Kind == "point" && p.Package == trans.Package && p.Group == trans.Group && match(p) {
@@ -126,12 +126,12 @@ func pointOf(trans *ijon.Item, items []ijon.Item) ijon.Item {
 			}
 		}
 	}
-	return ijon.Item{}
+	return probe.Item{}
 }
 
 // hasTransition reports whether an item has a bin that is named after a transition between two of some states.
-func hasTransition(trans *ijon.Item, states []ijon.Bin) bool {
-	return slices.ContainsFunc(trans.Bins, func(b ijon.Bin) bool {
+func hasTransition(trans *probe.Item, states []probe.Bin) bool {
+	return slices.ContainsFunc(trans.Bins, func(b probe.Bin) bool {
 		return len(b.At) == 2 && slices.Min(b.At) >= 0 && slices.Max(b.At) < len(states) &&
 			b.Name == states[b.At[0]].Name+"=>"+states[b.At[1]].Name
 	})

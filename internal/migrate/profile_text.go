@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // textProfileHeader is the first line of a profile in the text format, and the Format of its export.
@@ -50,8 +50,8 @@ func parseTextProfile(name, text string) (*profile, error) {
 // A textProfile is a profile that is being read from text.
 type textProfile struct {
 	profile
-	item *ijon.Item // that axes and bins belong to
-	fn   *edge      // the package and function of edges
+	item *probe.Item // that axes and bins belong to
+	fn   *edge       // the package and function of edges
 	bins int
 }
 
@@ -62,7 +62,7 @@ func (t *textProfile) line(text string) error {
 	}
 	switch keyword, rest := words[0], words[1:]; {
 	case keyword == "item":
-		t.Items = append(t.Items, ijon.Item{})
+		t.Items = append(t.Items, probe.Item{})
 		i := &t.Items[len(t.Items)-1]
 		t.item = i
 		return scan(rest, []any{&i.Kind, &i.Name}, map[string]any{
@@ -70,10 +70,10 @@ func (t *textProfile) line(text string) error {
 			"atleast": &i.AtLeast, "weight": &i.Weight, "rare": &i.Rare, "observe": &i.Observe, "crowded": &i.Forgotten,
 		})
 	case keyword == "axis" && t.item != nil && len(rest) > 0:
-		t.item.Axes = append(t.item.Axes, ijon.Axis{Name: rest[0], Bins: rest[1:]})
+		t.item.Axes = append(t.item.Axes, probe.Axis{Name: rest[0], Bins: rest[1:]})
 		return nil
 	case keyword == "bin" && t.item != nil:
-		var b ijon.Bin
+		var b probe.Bin
 		err := scan(rest, []any{&b.Name, &b.Hits}, map[string]any{"kind": &b.Kind, "at": &b.At, "first": &b.First, "when": &b.When, "only": &b.Only})
 		t.item.Bins = append(t.item.Bins, b)
 		t.bins++

@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // maxEach bounds the bins that each and enum make.
@@ -48,8 +48,8 @@ func (m *binning) settle() {
 			p.conds = append(p.conds, b)
 		}
 		switch {
-		case b.kind == ijon.Ignore || b.cond == nil && !m.left(b, cuts):
-		case b.kind == ijon.Never:
+		case b.kind == probe.Ignore || b.cond == nil && !m.left(b, cuts):
+		case b.kind == probe.Never:
 			never = append(never, b)
 		default:
 			p.add(b)

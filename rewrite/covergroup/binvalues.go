@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // interval is the values that a bin as written stands for. It reports an end
@@ -138,7 +138,7 @@ func (m *binning) ignore(b *annot.Bin) {
 		if have.cond == nil {
 			m.point.ignored = append(m.point.ignored, have.in)
 		}
-		have.kind = ijon.Ignore
+		have.kind = probe.Ignore
 		return
 	}
 	if in, ok := m.excluded(b); ok {
@@ -148,14 +148,14 @@ func (m *binning) ignore(b *annot.Bin) {
 
 func (m *binning) forbid(b *annot.Bin) {
 	if have := m.wantedNamed(b); have != nil {
-		if have.kind == ijon.Ignore {
+		if have.kind == probe.Ignore {
 			m.failAt(b.Pos, "leave out one of the two", "bin %s is ignored, too", have.name)
 		}
-		have.kind = ijon.Never
+		have.kind = probe.Never
 		return
 	}
 	if in, ok := m.excluded(b); ok {
-		m.never = append(m.never, &bin{name: b.Name, pos: b.Pos, kind: ijon.Never, in: in})
+		m.never = append(m.never, &bin{name: b.Name, pos: b.Pos, kind: probe.Never, in: in})
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // classify is the declaration of the function that gives the bin of a value. It has a
@@ -43,13 +43,13 @@ func (p *point) stretches() (list []stretch) {
 		}
 	}
 	for _, in := range p.ignored {
-		add(in, ijon.NotSampled)
+		add(in, probe.NotSampled)
 		cuts = append(cuts, in)
 	}
 	for _, b := range slices.Backward(p.bins) { // those of never are last, and count before the others
 		if !b.other {
 			add(b.in, b.index)
-			if b.kind == ijon.Never {
+			if b.kind == probe.Never {
 				cuts = append(cuts, b.in)
 			}
 		}

@@ -4,19 +4,19 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // cross makes the spec of a product of points.
-func (r *resolver) cross(m *member, item ijon.ItemSpec) {
+func (r *resolver) cross(m *member, item probe.ItemSpec) {
 	axes, ok := r.axes(m)
 	if !ok {
 		return
 	}
-	s := ijon.CrossSpec{ItemSpec: item}
+	s := probe.CrossSpec{ItemSpec: item}
 	product := 1
 	for _, a := range axes {
-		spec := ijon.AxisSpec{Point: a.index}
+		spec := probe.AxisSpec{Point: a.index}
 		if a.term.Instance != "" {
 			spec.Instance = a.term.Instance[0]
 		}

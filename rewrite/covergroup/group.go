@@ -6,8 +6,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 // one or more places, and what is made of them. A type with watched points
 // that name no group has one for itself, which is sampled after each write.
 type Group struct {
-	Spec ijon.GroupSpec
+	Spec probe.GroupSpec
 
 	pkg     *expr.Package
 	name    string
@@ -87,7 +87,7 @@ func (at *Place) same(other *Place) bool {
 // where the group is sampled, and its bins are made at the first.
 type point struct {
 	*member
-	item    ijon.ItemSpec
+	item    probe.ItemSpec
 	name    string
 	index   int
 	field   string     // the watched field that it is about, if it has no expression
@@ -101,7 +101,7 @@ type point struct {
 
 // wanted are the bins of the point that may be hit.
 func (p *point) wanted() []*bin {
-	return ordered.Filter(p.bins, func(b *bin) bool { return b.kind == ijon.Wanted })
+	return ordered.Filter(p.bins, func(b *bin) bool { return b.kind == probe.Wanted })
 }
 
 // named finds a bin of the point, or nil.
@@ -128,7 +128,7 @@ func (p *point) otherwise() int {
 			return b.index
 		}
 	}
-	return ijon.Outside
+	return probe.Outside
 }
 
 // A bin is one class of the values of a point: an interval, a condition, or
@@ -136,7 +136,7 @@ func (p *point) otherwise() int {
 type bin struct {
 	name  string
 	pos   token.Position
-	kind  string // ijon.Wanted, ijon.Never, or ijon.Ignore: such a one does not exist
+	kind  string // probe.Wanted, probe.Never, or probe.Ignore: such a one does not exist
 	in    interval
 	cond  *annot.Expr // nil when it is an interval
 	made  bool        // by a form that makes many, so that it may be empty
@@ -146,8 +146,8 @@ type bin struct {
 
 // result is what a sample says of a value in the bin.
 func (b *bin) result() int {
-	if b.kind == ijon.Ignore {
-		return ijon.NotSampled
+	if b.kind == probe.Ignore {
+		return probe.NotSampled
 	}
 	return b.index
 }

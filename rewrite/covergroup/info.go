@@ -6,12 +6,12 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Info is a group as the manifest has it. The spec says all of its items.
 type Info struct {
-	ijon.GroupSpec
+	probe.GroupSpec
 	Samples []Sample
 	Items   []Item // points, crosses, transitions and sequences
 }
@@ -44,7 +44,7 @@ func (g *Group) Info(prog *expr.Program) Info {
 	for k, i := range items {
 		item := Item{Kind: annot.Verb(i.Kind), Name: i.Name}
 		for _, b := range i.Bins {
-			if b.Kind != ijon.Info {
+			if b.Kind != probe.Info {
 				item.Bins++
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // listPoints makes the points of the group's members: those that a trans on a
@@ -53,7 +53,7 @@ func (r *resolver) addPoint(p *point) {
 // check checks the point at a place, and makes the text that gives its bin.
 func (r *resolver) check(p *point, at *Place) string {
 	if at.Owner != "" && !slices.Equal(p.member.field.Names, at.field.Names) {
-		return fmt.Sprint(ijon.NotSampled)
+		return fmt.Sprint(probe.NotSampled)
 	}
 	e, err := r.pointExpr(p, at)
 	if err != nil {
@@ -94,12 +94,12 @@ func (r *resolver) typed(p *point, b *expr.Builder, x expr.Operand) bool {
 // sampled is the text of the point's bin, under a guard of its own where
 // something may panic.
 func (r *resolver) sampled(p *point, b *expr.Builder, x expr.Operand, at *Place) string {
-	failed := fmt.Sprint(ijon.Panicked)
+	failed := fmt.Sprint(probe.Panicked)
 	followed := at.guard.Untested(b)
 	guard := r.guardOf(p, b, at)
 	before := at.guard.Untested(b)
 	if guard != "" {
-		guard = fmt.Sprintf("if !(%s) { return %d }; ", guard, ijon.NotSampled)
+		guard = fmt.Sprintf("if !(%s) { return %d }; ", guard, probe.NotSampled)
 	}
 	body := ""
 	if len(p.conds) > 0 {
@@ -145,10 +145,10 @@ func (r *resolver) condition(p *point, b *expr.Builder, at *Place) string {
 	return fmt.Sprintf("%s}; return %d", text, p.otherwise())
 }
 
-func (p *point) spec() ijon.PointSpec {
-	s := ijon.PointSpec{ItemSpec: p.item}
+func (p *point) spec() probe.PointSpec {
+	s := probe.PointSpec{ItemSpec: p.item}
 	for _, b := range p.bins {
-		s.Bins = append(s.Bins, ijon.Bin{Name: b.name, Kind: b.kind})
+		s.Bins = append(s.Bins, probe.Bin{Name: b.name, Kind: b.kind})
 	}
 	return s
 }

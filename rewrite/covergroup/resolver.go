@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -101,8 +101,8 @@ func instead(name string, names []string, otherwise string) string {
 }
 
 // item is what all items of a group have.
-func (r *resolver) item(m *member, kind annot.Verb, name string) ijon.ItemSpec {
-	return ijon.ItemSpec{
+func (r *resolver) item(m *member, kind annot.Verb, name string) probe.ItemSpec {
+	return probe.ItemSpec{
 		Name:    name,
 		Key:     fmt.Sprintf("%s.%s.%s", r.g.Spec.Key, kind, name),
 		Expr:    m.Rest(),

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // maxEvents is how many bits a sample has for them.
@@ -53,8 +53,8 @@ func (r *resolver) event(ev event, at *Place) string {
 }
 
 // seq makes the spec of a sequence.
-func (r *resolver) seq(m *member, item ijon.ItemSpec) {
-	s := ijon.SeqSpec{ItemSpec: item}
+func (r *resolver) seq(m *member, item probe.ItemSpec) {
+	s := probe.SeqSpec{ItemSpec: item}
 	list := r.events()
 	if len(list) > maxEvents {
 		r.failAt(m.Pos, "use two groups", "the sequences of group %s have %d events, more than %d", r.g.name, len(list), maxEvents)
@@ -64,7 +64,7 @@ func (r *resolver) seq(m *member, item ijon.ItemSpec) {
 		return slices.IndexFunc(list, func(have event) bool { return have.cond.Text == cond.Text })
 	}
 	for _, ev := range m.Seq.Events {
-		step := ijon.SeqStep{Event: bit(ev.Cond), Next: ev.Op == annot.OpNext}
+		step := probe.SeqStep{Event: bit(ev.Cond), Next: ev.Op == annot.OpNext}
 		for _, not := range ev.Not {
 			step.Forbid = append(step.Forbid, bit(not))
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Set is the covergroups of a program, which are resolved when all files have
@@ -157,7 +157,7 @@ func (s *Set) unknown(g *Group) (errs annot.Errors) {
 // resolve makes the spec of the group.
 func (r *resolver) resolve() {
 	g := r.g
-	g.Spec = ijon.GroupSpec{Name: g.name, Package: g.pkg.PkgPath, Key: key(g.pkg, g.name)}
+	g.Spec = probe.GroupSpec{Name: g.name, Package: g.pkg.PkgPath, Key: key(g.pkg, g.name)}
 	if g.d != nil {
 		g.Spec.Pos = r.prog.At(g.d.Pos)
 		g.Spec.Clauses = g.d.Clauses

@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // trans makes the spec of the transitions between the bins of a point.
-func (r *resolver) trans(m *member, item ijon.ItemSpec) {
+func (r *resolver) trans(m *member, item probe.ItemSpec) {
 	pos := m.NamePos
 	if !pos.IsValid() {
 		pos = m.Pos
@@ -17,7 +17,7 @@ func (r *resolver) trans(m *member, item ijon.ItemSpec) {
 	if p == nil {
 		return
 	}
-	s := ijon.TransSpec{ItemSpec: item, Point: p.index, All: m.Trans.All}
+	s := probe.TransSpec{ItemSpec: item, Point: p.index, All: m.Trans.All}
 	n := len(p.wanted())
 	switch {
 	case s.All && n < 2:
@@ -38,16 +38,16 @@ func (r *resolver) trans(m *member, item ijon.ItemSpec) {
 			}
 			seen[name] = true
 			if steps, ok := r.steps(p, path); ok {
-				s.Paths = append(s.Paths, ijon.PathSpec{Name: name, Kind: kind, Steps: steps})
+				s.Paths = append(s.Paths, probe.PathSpec{Name: name, Kind: kind, Steps: steps})
 			}
 		}
 	}
-	add(m.Trans.Paths, ijon.Wanted)
+	add(m.Trans.Paths, probe.Wanted)
 	if m.Ignore != nil {
-		add(m.Ignore.Paths, ijon.Ignore)
+		add(m.Ignore.Paths, probe.Ignore)
 	}
 	if m.Never != nil {
-		add(m.Never.Paths, ijon.Never)
+		add(m.Never.Paths, probe.Never)
 	}
 	bins := len(m.Trans.Paths)
 	if s.All {
@@ -58,7 +58,7 @@ func (r *resolver) trans(m *member, item ijon.ItemSpec) {
 }
 
 // steps are the bins of a path.
-func (r *resolver) steps(p *point, path *annot.Path) (list []ijon.StepSpec, ok bool) {
+func (r *resolver) steps(p *point, path *annot.Path) (list []probe.StepSpec, ok bool) {
 	ok = true
 	for i := range path.Steps {
 		step := &path.Steps[i]
@@ -67,7 +67,7 @@ func (r *resolver) steps(p *point, path *annot.Path) (list []ijon.StepSpec, ok b
 			ok = false
 			continue
 		}
-		s := ijon.StepSpec{Bin: b.index, Goto: step.Goto}
+		s := probe.StepSpec{Bin: b.index, Goto: step.Goto}
 		if step.Max > 1 {
 			s.Min, s.Max = step.Min, step.Max
 		}
@@ -98,7 +98,7 @@ func (r *resolver) binNamed(p *point, b *annot.Bin) *bin {
 
 // allowed reports a bin that fails the run by itself.
 func (r *resolver) allowed(p *point, have *bin, b *annot.Bin) *bin {
-	if have.kind == ijon.Never {
+	if have.kind == probe.Never {
 		r.failAt(b.Pos, "leave it out", "bin %s of point %s fails the run by itself", have.name, p.name)
 		return nil
 	}

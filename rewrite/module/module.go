@@ -23,6 +23,9 @@ const (
 	Injected = Runtime + "/injected"
 )
 
+// Probe is the package of the runtime that generated code calls.
+const Probe = Runtime + "/tool/probe"
+
 // A Module is one that has a directory in the copy.
 type Module struct {
 	Path, Version string // no version for the main module

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -197,7 +197,7 @@ func (c *Cluster) hear(topic, machine string, at time.Duration, text string) {
 // term. The checks read it with [Cluster.Heard]. No fault can lose the message. Outside a run, Say
 // does nothing.
 func Say(topic string, values ...any) {
-	defer ijon.Hide()() // the pool of package fmt would order the server's goroutines
+	defer probe.Hide()() // the pool of package fmt would order the server's goroutines
 	text := fmt.Sprintln(values...)
 	player.Say(topic, text[:len(text)-1])
 }

@@ -6,12 +6,12 @@ import (
 	"os"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/driver"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
@@ -109,9 +109,9 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 		}
 	}
 	if config.Target == f.Name() { // not for AFL++, which maps its memory over the program's counters
-		ijon.Remote()
+		probe.Remote()
 	}
-	ijon.Schedule(layout)
+	probe.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
 	worker.HookExecutor(f, driver.Engine(e))
 }

@@ -13,11 +13,11 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -133,7 +133,7 @@ func (c *Cluster) needsProcesses() string {
 	switch {
 	case len(c.env) > 0:
 		return "Setenv"
-	case ijon.Run{}.Race():
+	case probe.Run{}.Race():
 		return "-race"
 	}
 	return ""

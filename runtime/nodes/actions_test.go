@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -30,7 +30,7 @@ func struckOps(steps []course.Step) (ops []int) {
 }
 
 func TestStrikesRepeatAnOperation(t *testing.T) {
-	ijon.Enable()
+	probe.Enable()
 	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
 		c.Start = startClimber
 		for i := range 12 {

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -201,8 +201,8 @@ func TestFaultyNodesAreNotJudged(t *testing.T) {
 		})
 		c.Converge(func(w *writer) string { return strconv.FormatBool(w.Faulty()) })
 	}
-	always := ijon.Declare(ijon.VerbAlways, "a check of liars")
-	checking := func(c *writers) { c.Op("check", func(*writer, Request) { ijon.Always(always, false) }) }
+	always := probe.Declare(probe.VerbAlways, "a check of liars")
+	checking := func(c *writers) { c.Op("check", func(*writer, Request) { probe.Always(always, false) }) }
 	testLiarRules(t, []liarRule{
 		{"decisions", nil, "do decide n=1 on c; do decide n=2 on a; do decide n=3 on c", ""},
 		{"those of others", nil, "do decide n=1 on b; do decide n=2 on a", "all nodes decide the same…"},
@@ -303,23 +303,23 @@ func TestWhenALiarNamesAnotherAuthor(t *testing.T) {
 	const all = Lies(course.DefaultLies)
 	for _, test := range []struct {
 		name     string
-		use      ijon.SenderUse // as an instrumented Receive reports it
+		use      probe.SenderUse // as an instrumented Receive reports it
 		lies     Lies
 		isSigned bool
 		does     bool
 	}{
-		{"the sender is read", ijon.ReadsSender, all, false, true},
-		{"and nothing is forwarded", ijon.ReadsSender, all &^ Forwarding, false, true},
-		{"the lie is off", ijon.ReadsSender, all &^ OtherAuthor, false, false},
-		{"the sender is ignored", ijon.IgnoresSender, all, false, false},
+		{"the sender is read", probe.ReadsSender, all, false, true},
+		{"and nothing is forwarded", probe.ReadsSender, all &^ Forwarding, false, true},
+		{"the lie is off", probe.ReadsSender, all &^ OtherAuthor, false, false},
+		{"the sender is ignored", probe.IgnoresSender, all, false, false},
 		{"its use is unknown", 0, all, false, false},
-		{"signatures", ijon.IgnoresSender, all, true, true},
-		{"signatures that do not show the author", ijon.ReadsSender, all &^ Forwarding, true, false},
-		{"impersonation", ijon.IgnoresSender, OffByOne | Impersonation, false, true},
+		{"signatures", probe.IgnoresSender, all, true, true},
+		{"signatures that do not show the author", probe.ReadsSender, all &^ Forwarding, true, false},
+		{"impersonation", probe.IgnoresSender, OffByOne | Impersonation, false, true},
 	} {
 		failed := searchGossips(t, 400, test.lies, test.isSigned, func(g *gossip, from int, l letter) {
-			ijon.NoteSender(test.use)
-			ijon.NoteSender(ijon.ReadsSender) // a function of the library, which does not count
+			probe.NoteSender(test.use)
+			probe.NoteSender(probe.ReadsSender) // a function of the library, which does not count
 			isForwarded := test.does && l.Stamp != nil && l.Stamp.By == l.From
 			if !isForwarded && (l.From != from || l.Stamp != nil && l.Stamp.By != from) {
 				g.Violated("the author is the sender", "%v from %d", l, from)

@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-var whispered = ijon.Declare(ijon.VerbCover, "whispered")
+var whispered = probe.Declare(probe.VerbCover, "whispered")
 
 // When a drawn run ends its process, the campaign has only the draft in shared memory.
 func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
@@ -23,7 +23,7 @@ func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	ijon.Enable()
+	probe.Enable()
 	h, err := environment.NewHarness(describerOf(func(c *Cluster[*diarist, uint64]) {
 		c.Start = startDiarist
 		c.Nodes = c.ChooseInt("nodes", 2, 3)
@@ -31,7 +31,7 @@ func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 			c.Op("shout", func(d *diarist, r Request) { d.Broadcast(r.ID) })
 		}
 		c.Op("whisper", func(d *diarist, r Request) {
-			ijon.Cover(whispered)
+			probe.Cover(whispered)
 			d.Send(0, r.ID)
 		})
 	}), nil)

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A puppet is a node without a protocol. It does what the steps say, and notes what happens to it.
@@ -158,11 +159,11 @@ func TestRulesOfCrashes(t *testing.T) {
 		p.file.Sync()
 		p.Broadcast([]int{1})
 	})
-	invariant := ijon.Declare(ijon.VerbAlways, "onReturn")
+	invariant := probe.Declare(probe.VerbAlways, "onReturn")
 	deferring := withOp(func(p *puppet, _ Request) {
 		defer func() {
 			_ = recover()
-			ijon.Always(invariant, false)
+			probe.Always(invariant, false)
 			p.file.Append(1)
 			p.Send(1, []int{1})
 		}()
@@ -182,7 +183,7 @@ func TestRulesOfCrashes(t *testing.T) {
 		{"called off", commit, "kill a, before 1st send; heal; do x on a", "b gets 1; c gets 1"},
 		{"deferred calls", deferring, "kill a, before 1st sync; do x on a", ""},
 	})
-	if oracle := (ijon.Run{}).Oracle(); oracle == "always onReturn" {
+	if oracle := (probe.Run{}).Oracle(); oracle == "always onReturn" {
 		t.Error("an annotation was checked after the crash of its node")
 	}
 }
@@ -270,7 +271,7 @@ func TestRunsWithoutAVerdict(t *testing.T) {
 		{"durable", (*puppets).Durable, "do answer n=1 on a", "c.Durable had nothing to judge"},
 		{"excused", noQuorum, "do decide on a", "the recovery was not checked, because c.Quorum was false with all nodes present"},
 	} {
-		ijon.Begin(0) // as a worker does; another test may have evaluated an annotation
+		probe.Begin(0) // as a worker does; another test may have evaluated an annotation
 		_, o, err := runPuppets(r.change, r.steps)
 		got := ""
 		if o.Workloads != nil && o.Workloads.Undecided == 1 {

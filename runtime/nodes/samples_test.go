@@ -6,20 +6,20 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-var steady = ijon.DeclareGroup(ijon.GroupSpec{
+var steady = probe.DeclareGroup(probe.GroupSpec{
 	Name:   "steady",
-	Points: []ijon.PointSpec{{Name: "level", Bins: []ijon.Bin{{Name: "low"}}}},
+	Points: []probe.PointSpec{{Name: "level", Bins: []probe.Bin{{Name: "low"}}}},
 })
 
 // The world skips a sample that repeats the one before, which no trigger may notice.
 func TestTriggersOnRepeatedSamples(t *testing.T) {
 	const period = 10 * time.Millisecond
-	ijon.Enable()
+	probe.Enable()
 	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
 		c.Nodes = 2
 		c.Start = func(env *Env[int]) *climber {
@@ -48,7 +48,7 @@ func TestTriggersOnRepeatedSamples(t *testing.T) {
 		{"a repetition is no change", []course.Step{wait, when(1, true)}, 0},
 		{"a new process has no samples", []course.Step{wait, restart, when(1, true)}, 3 * period},
 	} {
-		ijon.Begin(0)
+		probe.Begin(0)
 		if v, err := w.Follow(&course.Course{Steps: tt.steps}); v != nil || err != nil {
 			t.Fatal(v, err)
 		}

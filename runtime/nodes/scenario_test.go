@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -29,23 +30,23 @@ type diarist struct {
 func startDiarist(env *Env[uint64]) *diarist {
 	d := &diarist{env, Open[uint64](env, "diary")}
 	ijon.Logf("finds %v", d.file.Records())
-	env.Every(700*time.Millisecond, func() { d.Broadcast(ijon.Rand()) })
+	env.Every(700*time.Millisecond, func() { d.Broadcast(probe.Rand()) })
 	return d
 }
 
 func (d *diarist) Receive(_ int, m uint64) {
 	ijon.Logf("at %d", d.Now().UnixNano())
 	d.file.Append(m % 100)
-	ijon.State(mood, uint64(d.ID), m%3)
+	probe.State(mood, uint64(d.ID), m%3)
 	if m%3 == 0 {
-		ijon.Set(heard, m%5)
+		probe.Set(heard, m%5)
 		d.file.Sync()
 	}
 }
 
 func (d *diarist) say(r Request) {
 	ijon.Logf("says %s %d", r.Text("word"), r.Int("count"))
-	ijon.Cover(speaks)
+	probe.Cover(speaks)
 	d.Send(r.Int("to"), r.ID)
 }
 
@@ -88,8 +89,8 @@ func diaryPlayer(t *testing.T, edited bool, set string) (ijon.Layout, func(input
 	}
 	n := runner.New("FuzzDiary", environment.New(h))
 	return h.Format.Layout(), func(input string) (r translated) {
-		ijon.Trace(func(line string) { r.timeline = append(r.timeline, strings.TrimSpace(line)) })
-		defer ijon.Trace(nil)
+		probe.Trace(func(line string) { r.timeline = append(r.timeline, strings.TrimSpace(line)) })
+		defer probe.Trace(nil)
 		r.header, r.Played, err = n.Read([]byte(input))
 		if err == nil && r.Refused == nil {
 			annotated(func() { err = n.Run([]byte(input), new(run.Outcome)) })

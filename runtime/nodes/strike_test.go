@@ -8,17 +8,17 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var (
-	beats = ijon.Declare(ijon.VerbCover, "beats")
-	opens = ijon.Declare(ijon.VerbCover, "opens")
-	rung  = ijon.Declare(ijon.VerbMax, "rung")
+	beats = probe.Declare(probe.VerbCover, "beats")
+	opens = probe.Declare(probe.VerbCover, "opens")
+	rung  = probe.Declare(probe.VerbMax, "rung")
 )
 
 // A climber is open for a microsecond in each second, between the whole milliseconds at which random steps come.
@@ -35,7 +35,7 @@ func (n *climber) climb(r Request) {
 	case !n.open:
 	case r.Int("foot") == n.rung%3:
 		n.rung++
-		ijon.MaxUint(rung, 0, uint64(n.rung))
+		probe.MaxUint(rung, 0, uint64(n.rung))
 	default:
 		n.rung = 0
 	}
@@ -45,11 +45,11 @@ func (n *climber) climb(r Request) {
 func startClimber(env *Env[int]) *climber {
 	n := new(climber)
 	shut := func() { n.open = false }
-	env.Every(50*time.Millisecond, func() { ijon.Cover(beats) })
+	env.Every(50*time.Millisecond, func() { probe.Cover(beats) })
 	env.After(100*time.Microsecond, func() {
 		env.Every(time.Second, func() {
 			n.open = true
-			ijon.Cover(opens)
+			probe.Cover(opens)
 			env.After(time.Microsecond, shut)
 		})
 	})
@@ -65,7 +65,7 @@ type climb struct {
 }
 
 func newClimb(t testing.TB, config wire.Config) *climb {
-	ijon.Enable()
+	probe.Enable()
 	x := &climb{t: t}
 	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
 		c.Nodes = 1
@@ -86,7 +86,7 @@ func newClimb(t testing.TB, config wire.Config) *climb {
 
 func (x *climb) run(runs int) *climb {
 	for range runs {
-		ijon.Begin(0)
+		probe.Begin(0)
 		if v, err := x.Run(); v != nil || err != nil {
 			x.t.Fatal(v, err)
 		}
@@ -128,13 +128,13 @@ func TestRareStatesComeFirst(t *testing.T) {
 
 // A check has a tenth of the weight of an annotation. Few runs pay for its visits, and yet it gets its strikes.
 func TestFewRunsWatchChecks(t *testing.T) {
-	holds := ijon.Declare(ijon.VerbAlways, "holds")
-	ijon.Enable()
+	holds := probe.Declare(probe.VerbAlways, "holds")
+	probe.Enable()
 	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
 		c.Nodes = 1
 		c.Op("climb", func(*climber, Request) {})
 		c.Start = func(env *Env[int]) *climber {
-			env.Every(50*time.Millisecond, func() { ijon.Always(holds, true) })
+			env.Every(50*time.Millisecond, func() { probe.Always(holds, true) })
 			return startClimber(env)
 		}
 	}), nil)
@@ -179,7 +179,7 @@ func TestSearchGoesOnFromItsCorpus(t *testing.T) {
 		first.run(1)
 	}
 	second := newClimb(t, wire.Config{Seed: 1, Steer: wire.SteerOn})
-	ijon.Begin(0)
+	probe.Begin(0)
 	if v, err := second.Adopt(&first.Course); v != nil || err != nil || second.best < known {
 		t.Fatalf("the entry reaches rung %d: %v, %v", second.best, v, err)
 	}
@@ -225,7 +225,7 @@ func BenchmarkThousandDrawnSteps(b *testing.B) {
 func BenchmarkUnvisitedAnnotations(b *testing.B) {
 	for _, unvisited := range []int{0, 900} {
 		for i := range unvisited {
-			ijon.Declare(ijon.VerbState, fmt.Sprint("unvisited", i))
+			probe.Declare(probe.VerbState, fmt.Sprint("unvisited", i))
 		}
 		b.Run(fmt.Sprint(unvisited), BenchmarkThousandDrawnSteps)
 	}

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -61,7 +61,7 @@ func TestSubjectsOfChecks(t *testing.T) {
 			t.Fatal(err)
 		}
 		h.Calls = wire.ParseCalls(c.calls)
-		ijon.Begin(0)
+		probe.Begin(0)
 		var o run.Outcome
 		r := runner.New(t.Name(), environment.New(h))
 		if err := r.Run([]byte("ijongo scenario 2\n"+strings.ReplaceAll(c.steps, "; ", "\n")), &o); err != nil || o.Failure != nil {

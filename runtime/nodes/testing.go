@@ -13,9 +13,9 @@ import (
 	"testing"
 	"unicode"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // T returns the [testing.TB] of this start of the node, as testify, gomock and zaptest need one. An error ends the run
@@ -112,13 +112,13 @@ func (t *nodeT) Skipped() bool                    { return t.skipped }
 func (t *nodeT) Log(args ...any) { t.Logf(strings.Repeat("%v ", len(args)), args...) }
 
 func (t *nodeT) Logf(format string, args ...any) {
-	if ijon.Tracing() {
-		ijon.Run{}.KeepRandom(func() { t.process.Log(strings.TrimSpace(fmt.Sprintf(format, args...))) })
+	if probe.Tracing() {
+		probe.Run{}.KeepRandom(func() { t.process.Log(strings.TrimSpace(fmt.Sprintf(format, args...))) })
 	}
 }
 
 func (t *nodeT) Write(text []byte) (int, error) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		t.process.Print(string(text))
 	}
 	return len(text), nil

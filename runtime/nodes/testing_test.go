@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // What needs goroutines is in testdata/script/nodes_testing.txtar.
@@ -153,12 +153,12 @@ func TestMistakesOfTests(t *testing.T) {
 
 func TestLogOfTest(t *testing.T) {
 	var lines []string
-	ijon.Trace(func(line string) {
+	probe.Trace(func(line string) {
 		if _, logged, ok := strings.Cut(line, "a| "); ok {
 			lines = append(lines, strings.TrimSpace(logged))
 		}
 	})
-	defer ijon.Trace(nil)
+	defer probe.Trace(nil)
 	playPuppets(withOp(func(p *puppet, _ Request) {
 		fmt.Fprint(p.T().Output(), "one ")
 		fmt.Fprint(p.T().Output(), "line\nand a part")

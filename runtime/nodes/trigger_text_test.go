@@ -8,18 +8,18 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The states of a diarist.
 var (
-	speaks = ijon.Declare(ijon.VerbCover, "speaks")
-	mood   = ijon.Declare(ijon.VerbState, "mood")
-	heard  = ijon.Declare(ijon.VerbSet, "heard")
+	speaks = probe.Declare(probe.VerbCover, "speaks")
+	mood   = probe.Declare(probe.VerbState, "mood")
+	heard  = probe.Declare(probe.VerbSet, "heard")
 )
 
 func TestTextRepeatsADrawnRun(t *testing.T) {
@@ -53,9 +53,9 @@ func TestTextRepeatsADrawnRun(t *testing.T) {
 
 // annotated calls f as the engine makes a run, in which annotations report their visits.
 func annotated(f func()) {
-	ijon.Enable()
-	ijon.Begin(0)
-	defer ijon.End()
+	probe.Enable()
+	probe.Begin(0)
+	defer probe.End()
 	f()
 }
 

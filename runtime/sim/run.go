@@ -9,6 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/tool/hook"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
@@ -71,7 +72,7 @@ type Player struct {
 // [Saver], it is registered with the worker.
 func NewPlayer(f *Format, h Harness) *Player {
 	if s, ok := h.(Saver); ok && s.CanSave() {
-		ijon.Snapshots(s)
+		probe.Snapshots(s)
 	}
 	return &Player{format: f, harness: h, config: make([]byte, f.Config)}
 }
@@ -83,10 +84,10 @@ func (p *Player) Play(data []byte) *Violation {
 		draw.Begin(0)
 		defer draw.End()
 	}
-	first := ijon.Resume()
+	first := probe.Resume()
 	if first == 0 {
 		p.format.Configuration(data, p.config)
-		ijon.Seed(p.format.Seed(data))
+		probe.Seed(p.format.Seed(data))
 		p.harness.Begin(p.config)
 	}
 	n := p.format.Events(data)
@@ -96,13 +97,13 @@ func (p *Player) Play(data []byte) *Violation {
 			p.traceEvent(i, e)
 		}
 		v := p.harness.Play(e)
-		ijon.Step()
+		probe.Step()
 		if v != nil {
 			v.Event = i
 			return v
 		}
 	}
-	if ijon.Hasty() {
+	if probe.Hasty() {
 		return nil
 	}
 	if p.traces() {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // recorder is a harness that notes what it is asked to do. The oracle fails
@@ -97,21 +98,21 @@ func (t *fakeT) Output() io.Writer { return &t.output }
 func (t *fakeT) FailNow()          {}
 
 func TestRunNamesTheOracle(t *testing.T) {
-	ijon.Begin(0)
+	probe.Begin(0)
 	f := &fakeT{}
 	run(f, NewPlayer(twoKinds, &recorder{}), input(1, []Event{{0, 99, 0, 0}}))
 	if got := f.output.String(); got != "event 0: safety: a bad event\n" {
 		t.Errorf("failed with %q", got)
 	}
-	if got := (ijon.Run{}).Oracle(); got != "safety" {
+	if got := (probe.Run{}).Oracle(); got != "safety" {
 		t.Errorf("the oracle is %q", got)
 	}
 }
 
 func TestTimeline(t *testing.T) {
 	var lines []string
-	ijon.Trace(func(line string) { lines = append(lines, line) })
-	defer ijon.Trace(nil)
+	probe.Trace(func(line string) { lines = append(lines, line) })
+	defer probe.Trace(nil)
 	run(&fakeT{}, NewPlayer(twoKinds, &recorder{}), input(99, []Event{{1, 10, 11, 12}}))
 	want := "   0 b 0a 0b 0c\n   1 quiet phase\nviolated: event 1: liveness: a bad end"
 	if got := strings.Join(lines, "\n"); got != want {
@@ -157,8 +158,8 @@ func (s *saver) Load(state any) {
 
 // TestPlayGoesOnFromASavedState: what led there is not played again.
 func TestPlayGoesOnFromASavedState(t *testing.T) {
-	ijon.Enable()
-	defer ijon.Snapshots(nil)
+	probe.Enable()
+	defer probe.Snapshots(nil)
 	f := &Format{Config: 1, Kinds: []ijon.Kind{{Name: "a"}, {Name: "b"}}}
 	s := new(saver)
 	p := NewPlayer(f, s)
@@ -166,14 +167,14 @@ func TestPlayGoesOnFromASavedState(t *testing.T) {
 	for i := range byte(3) {
 		input = f.Append(input, Event{A: i})
 	}
-	var state ijon.Saved
-	ijon.Run{}.SaveAt(2, &state)
+	var state probe.Saved
+	probe.Run{}.SaveAt(2, &state)
 	p.Play(input)
-	ijon.End()
+	probe.End()
 	s.log = nil
-	ijon.Run{}.ResumeFrom(&state)
+	probe.Run{}.ResumeFrom(&state)
 	p.Play(input)
-	ijon.End()
+	probe.End()
 	want := "begin [7]; play {0 0 0 0}; play {0 1 0 0}; load; play {0 2 0 0}; settle"
 	if got := strings.Join(s.log, "; "); got != want {
 		t.Errorf("log %q, want %q", got, want)
@@ -183,9 +184,9 @@ func TestPlayGoesOnFromASavedState(t *testing.T) {
 func TestAHastyRunHasNoQuietPhase(t *testing.T) {
 	r := &recorder{}
 	p := NewPlayer(twoKinds, r)
-	ijon.Run{}.Hurry(true)
+	probe.Run{}.Hurry(true)
 	p.Play(input(1, nil))
-	ijon.End()
+	probe.End()
 	p.Play(input(2, nil))
 	if got, want := strings.Join(r.log, "; "), "begin [1 0 0]; begin [2 0 0]; settle"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

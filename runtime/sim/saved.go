@@ -8,15 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // refuseUnjudged ends the test of a saved input that has passed in plain go test, if that pass proves nothing.
 func refuseUnjudged(t T) {
-	if module, _ := ijon.Program(); module != "" { // the build is instrumented
+	if module, _ := probe.Program(); module != "" { // the build is instrumented
 		return
 	}
 	test, ok := t.(*testing.T)

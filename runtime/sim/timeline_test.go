@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A scripted harness plays step i for an event of kind i.
@@ -106,7 +107,7 @@ func TestEventsSayWhatTheyDid(t *testing.T) {
 type drawing struct{}
 
 func (drawing) String() string {
-	ijon.Rand()
+	probe.Rand()
 	return "drawing"
 }
 
@@ -115,7 +116,7 @@ func TestDescribingLeavesRandomNumbers(t *testing.T) {
 		var w Network
 		w.Reset(2)
 		scripted{{"deliver", func() { w.Send(0, 1, msg); w.Take(1) }}}.narrated()
-		return ijon.Rand()
+		return probe.Rand()
 	}
 	if next(drawing{}) != next("plain") {
 		t.Error("the String method of a message has changed the random numbers of the run")

@@ -34,7 +34,7 @@ type Options struct {
 	Annotations []string // sidecar files; nil is every *.ijon file in the package's folder
 	Instrument  []string // further packages to instrument, or NoCounters alone
 	Skip        []string // packages and files to leave out, as rewrite.Config has them
-	Changed     string   // a revision of git, a patch, or MODULE@VERSION: what has changed since has the goal ijon.ChangeGoal
+	Changed     string   // a revision of git, a patch, or MODULE@VERSION: what has changed since has the goal probe.ChangeGoal
 	Aims        []string // functions, as a stack trace names them, that have the same goal as a whole
 	Dictionary  string   // file of words in AFL's format, or ""
 	Target      string   // the fuzz function that the binary runs for AFL++ by default, or ""

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -140,9 +140,9 @@ func (s *search) draft() progress.Draft {
 // hasAssertions reports whether an annotation or a call of Violated can fail a run.
 func (s *search) hasAssertions() bool {
 	callsViolated := s.Target.Checks != nil && len(s.Target.Checks.Checks) > 0
-	isNever := func(i ijon.Item) bool { return i.IsSuspicion() && ijon.HasNever(i.Bins) }
+	isNever := func(i probe.Item) bool { return i.IsSuspicion() && probe.HasNever(i.Bins) }
 	return callsViolated || slices.ContainsFunc(s.desc.Items, isNever) ||
-		slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return a.Verb.Asserts() })
+		slices.ContainsFunc(s.desc.Annotations, func(a probe.Annotation) bool { return a.Verb.Asserts() })
 }
 
 // unmatchedPatterns returns the patterns that have neither matched a failure nor turned a check off.

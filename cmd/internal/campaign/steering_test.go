@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -20,7 +20,7 @@ func TestChooseSteering(t *testing.T) {
 		{"a cluster", Config{}, true, wire.SteerOn, false},
 		{"with a goal", Config{Goal: "election", AtOnce: true}, true, wire.SteerOn, false},
 		{"at random", Config{Steer: wire.SteerOff}, true, wire.SteerOff, false},
-		{"aimed", Config{Goal: ijon.ChangeGoal}, true, wire.SteerOn, false},
+		{"aimed", Config{Goal: probe.ChangeGoal}, true, wire.SteerOn, false},
 		{"guided", Config{AtOnce: true}, true, wire.SteerOn, false},
 		{"bytes", Config{}, false, wire.SteerOff, true},
 	} {

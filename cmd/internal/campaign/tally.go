@@ -10,13 +10,13 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/base/counts"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A tally adds up the reports of the workers.
 type tally struct {
-	all      []ijon.Annotation
+	all      []probe.Annotation
 	begin    time.Time
 	now      []wire.Stats // last report of each worker's process
 	afl      []afl.Stats  // last report of each instance of AFL++, if there are any
@@ -35,7 +35,7 @@ type tally struct {
 	lastTime time.Time
 }
 
-func newTally(all []ijon.Annotation, workers int) *tally {
+func newTally(all []probe.Annotation, workers int) *tally {
 	begin := time.Now()
 	return &tally{all: all, begin: begin, lastTime: begin, now: make([]wire.Stats, workers), alive: workers, records: map[string]wire.Reading{}}
 }
@@ -207,7 +207,7 @@ func (t *tally) best(values []wire.Best) (list []progress.Best) {
 }
 
 // better reports whether a is better than b. They are values as the runtime formats them.
-func better(verb ijon.Verb, a, b string) bool {
+func better(verb probe.Verb, a, b string) bool {
 	x, errX := strconv.ParseFloat(strings.TrimPrefix(a, "gap "), 64)
 	y, errY := strconv.ParseFloat(strings.TrimPrefix(b, "gap "), 64)
 	if errX != nil || errY != nil {

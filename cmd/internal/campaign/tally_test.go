@@ -6,13 +6,13 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Workers share their finds, so their counts are not added up; their runs are.
 func TestTally(t *testing.T) {
-	tl := newTally([]ijon.Annotation{{Verb: "max", Name: "term"}, {Verb: "min", Name: "lag"}}, 2)
+	tl := newTally([]probe.Annotation{{Verb: "max", Name: "term"}, {Verb: "min", Name: "lag"}}, 2)
 	tl.now[0] = wire.Stats{Execs: 10, Edges: 5, Checked: 4, Equal: 4, Best: []wire.Best{{ID: 0, Value: "9"}, {ID: 1, Value: "3"}}, Skipped: []wire.Skip{{ID: 1, Visits: 4}}}
 	tl.now[1] = wire.Stats{Execs: 20, Edges: 7, Checked: 4, Equal: 2, Best: []wire.Best{{ID: 0, Value: "10"}, {ID: 1, Value: "5"}, {ID: 9, Value: "1"}}, Skipped: []wire.Skip{{ID: 1, Visits: 2}, {ID: 9, Visits: 1}}}
 	tl.ended(0, 12)
@@ -48,7 +48,7 @@ func TestAddSteering(t *testing.T) {
 
 // The records of steering survive their process, so the best values have to.
 func TestARecordSurvivesItsProcess(t *testing.T) {
-	tl := newTally([]ijon.Annotation{{Verb: "max", Name: "term"}, {Verb: "stackmin", Name: "room"}}, 1)
+	tl := newTally([]probe.Annotation{{Verb: "max", Name: "term"}, {Verb: "stackmin", Name: "room"}}, 1)
 	for _, value := range []string{"7", "9", "8"} {
 		tl.ended(0, 0)
 		tl.receive(0, wire.Stats{Best: []wire.Best{{ID: 1, Value: value}, {ID: 0, Value: value}}})

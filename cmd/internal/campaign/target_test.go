@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -104,26 +104,26 @@ func (t *target) main() {
 func (t *target) describe() *wire.Description {
 	return &wire.Description{
 		Args: []string{"[]byte"}, Seeds: [][]byte{[]byte("seed")}, Record: 1,
-		Annotations: []ijon.Annotation{{Verb: "max", Name: "term"}},
+		Annotations: []probe.Annotation{{Verb: "max", Name: "term"}},
 		Items:       items(t.how), Counters: 2, Module: "example.com/p", Manifest: t.how,
 	}
 }
 
 // items is a point with a bin for each first letter, and one that nothing hits.
 // A program that was changed has one more, at the front, and lacks the bin A.
-func items(how string) []ijon.Item {
-	letter := ijon.Item{Kind: "point", Group: "input", Name: "letter", Key: "input.point.letter",
+func items(how string) []probe.Item {
+	letter := probe.Item{Kind: "point", Group: "input", Name: "letter", Key: "input.point.letter",
 		Goal: "spelling"}
 	for c := 'A'; c <= 'Z'; c++ {
-		letter.Bins = append(letter.Bins, ijon.Bin{Name: string(c)})
+		letter.Bins = append(letter.Bins, probe.Bin{Name: string(c)})
 	}
-	letter.Bins = append(letter.Bins, ijon.Bin{Name: "digit"})
+	letter.Bins = append(letter.Bins, probe.Bin{Name: "digit"})
 	if how != "has changed" {
-		return []ijon.Item{letter}
+		return []probe.Item{letter}
 	}
 	letter.Bins, letter.First = letter.Bins[1:], 1
-	fresh := ijon.Item{Kind: "cover", Name: "fresh", Key: "fresh", Bins: []ijon.Bin{{Name: "hit"}}}
-	return []ijon.Item{fresh, letter}
+	fresh := probe.Item{Kind: "cover", Name: "fresh", Key: "fresh", Bins: []probe.Bin{{Name: "hit"}}}
+	return []probe.Item{fresh, letter}
 }
 
 // covered counts a run by its first letter.

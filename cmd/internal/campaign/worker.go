@@ -14,9 +14,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -174,7 +174,7 @@ func (w *worker) receive(m wire.Message, end *farewell) {
 // after that run, because of a goroutine or timer that the run left. The worker waits
 // until the suspect is confirmed, so that a campaign can be repeated, unless the campaign
 // goes on after failures.
-func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bool, err error) {
+func (w *worker) suspect(o wire.Outcome, causes []probe.ID, runs uint64) (over bool, err error) {
 	if err := w.Folder.Bury(w.index, o.Input); err != nil {
 		return true, err
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -53,7 +53,7 @@ func (o *Search) Differences(found coverage.Differences) string {
 func (o *Search) differences(d *doc.Document, found coverage.Differences) {
 	dir := filepath.Join(o.Target.Dir, o.Target.Campaign)
 	for _, i := range found.Items {
-		if !slices.ContainsFunc(i.Bins, func(b ijon.Bin) bool { return b.Hits > 0 }) {
+		if !slices.ContainsFunc(i.Bins, func(b probe.Bin) bool { return b.Hits > 0 }) {
 			continue
 		}
 		pos := doc.Code(source.Public(o.Sources.ForRepository(i.Pos)))

@@ -7,8 +7,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 )
@@ -43,7 +43,7 @@ func (t *Target) awaited() (names []string) {
 // mayLack reports whether the build of a cluster may lack a state of s unless it is asked for that state. That is so
 // for states that ijongo has generated: places in changed code, and guessed annotations.
 func (t *Target) mayLack(s *judge.Scenario, state scenario.State) bool {
-	if state.Kind != scenario.Annotation || strings.HasPrefix(state.Name, ijon.FuncPrefix) {
+	if state.Kind != scenario.Annotation || strings.HasPrefix(state.Name, probe.FuncPrefix) {
 		return false
 	}
 	// The number in a name such as kv.open#2 depends on the change, so only a build with -changed can provide it.

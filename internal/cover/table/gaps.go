@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Gaps are the settings of a list of holes.
@@ -81,7 +81,7 @@ func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 
 // addStages adds a row for each stage of a suspicion. The last that was passed has the command that passes it.
 func (o *Gaps) addStages(g *grid, i *cover.Item) {
-	stages, bins := i.Stages(), (*ijon.Item)(i).Stages()
+	stages, bins := i.Stages(), (*probe.Item)(i).Stages()
 	for k, s := range stages {
 		text := plural.Of(s.Passed, "time")
 		isFurthest := k+1 == len(stages) || stages[k+1].Passed == 0

@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Summary prints how much is covered: in each package, each group and each item. The annotations
@@ -102,11 +102,11 @@ func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 	}
 	if i.Vacuous() {
 		list = append(list, neverDone(i))
-	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() && !ijon.HasNever(i.Bins) {
+	} else if obstacle := i.Obstacle(); obstacle != "" && i.IsSuspicion() && !probe.HasNever(i.Bins) {
 		list = append(list, obstacle)
 	}
 	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Kind == ijon.Info && b.Hits > 0 && (b.Name == "outside" || b.Name == "skipped") {
+		if b := &i.Bins[k]; b.Kind == probe.Info && b.Hits > 0 && (b.Name == "outside" || b.Name == "skipped") {
 			list = append(list, fmt.Sprintf("%d %s", b.Hits, b.Name))
 		}
 	}
@@ -124,7 +124,7 @@ func neverDone(i *cover.Item) string {
 	switch {
 	case i.Obstacle() != "":
 		return i.Obstacle()
-	case i.Property() && len(i.Stages()[0].Conditions) > 0 && i.Kind != string(ijon.VerbSometimes):
+	case i.Property() && len(i.Stages()[0].Conditions) > 0 && i.Kind != string(probe.VerbSometimes):
 		return "never evaluated: its line never ran"
 	case i.Kind == "unreachable":
 		return "never reached"

@@ -3,7 +3,7 @@ package antithesis
 import (
 	"embed"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Module is the path of the SDK.
@@ -14,9 +14,9 @@ var Packages = []string{"assert", "lifecycle", "random"}
 
 // A Function is what a function of the SDK becomes.
 type Function struct {
-	Verb     ijon.Verb // empty if it is no annotation
-	Name     string    // of the annotation; empty if its first string argument has it
-	Optional bool      // it need not be reached
+	Verb     probe.Verb // empty if it is no annotation
+	Name     string     // of the annotation; empty if its first string argument has it
+	Optional bool       // it need not be reached
 
 	Wrapper string // follows ijongo_sdk; it takes the ID, if there is one, then Extra, then the arguments
 	Extra   string
@@ -36,11 +36,11 @@ const (
 
 // Functions has them by package and name.
 var Functions = map[string]Function{
-	"assert.Always":              {Verb: ijon.VerbAlways, Wrapper: "Always", File: "plain"},
-	"assert.AlwaysOrUnreachable": {Verb: ijon.VerbAlways, Wrapper: "Always", File: "plain", Optional: true},
-	"assert.Sometimes":           {Verb: ijon.VerbSometimes, Wrapper: "Sometimes", File: "plain"},
-	"assert.Reachable":           {Verb: ijon.VerbReachable, Wrapper: "Reachable", File: "plain"},
-	"assert.Unreachable":         {Verb: ijon.VerbUnreachable, Wrapper: "Unreachable", File: "plain"},
+	"assert.Always":              {Verb: probe.VerbAlways, Wrapper: "Always", File: "plain"},
+	"assert.AlwaysOrUnreachable": {Verb: probe.VerbAlways, Wrapper: "Always", File: "plain", Optional: true},
+	"assert.Sometimes":           {Verb: probe.VerbSometimes, Wrapper: "Sometimes", File: "plain"},
+	"assert.Reachable":           {Verb: probe.VerbReachable, Wrapper: "Reachable", File: "plain"},
+	"assert.Unreachable":         {Verb: probe.VerbUnreachable, Wrapper: "Unreachable", File: "plain"},
 
 	"assert.AlwaysGreaterThan":             always(alwaysGreater),
 	"assert.AlwaysGreaterThanOrEqualTo":    always(alwaysAtLeast),
@@ -50,11 +50,11 @@ var Functions = map[string]Function{
 	"assert.SometimesGreaterThanOrEqualTo": sometimes(sometimesAtLeast),
 	"assert.SometimesLessThan":             sometimes(sometimesLess),
 	"assert.SometimesLessThanOrEqualTo":    sometimes(sometimesAtMost),
-	"assert.AlwaysSome":                    {Verb: ijon.VerbAlways, Wrapper: "AlwaysSome", File: "rich"},
-	"assert.SometimesAll":                  {Verb: ijon.VerbSometimes, Wrapper: "SometimesAll", File: "rich"},
+	"assert.AlwaysSome":                    {Verb: probe.VerbAlways, Wrapper: "AlwaysSome", File: "rich"},
+	"assert.SometimesAll":                  {Verb: probe.VerbSometimes, Wrapper: "SometimesAll", File: "rich"},
 
-	"lifecycle.SetupComplete": {Verb: ijon.VerbPlace, Name: "setupComplete", Wrapper: "SetupComplete", File: "plain"},
-	"lifecycle.SendEvent":     {Verb: ijon.VerbPlace, Wrapper: "SendEvent", File: "plain"},
+	"lifecycle.SetupComplete": {Verb: probe.VerbPlace, Name: "setupComplete", Wrapper: "SetupComplete", File: "plain"},
+	"lifecycle.SendEvent":     {Verb: probe.VerbPlace, Wrapper: "SendEvent", File: "plain"},
 
 	"random.GetRandom":    {Wrapper: "Random", Result: true, File: "random"},
 	"random.Source":       {Wrapper: "Source", Result: true, File: "random"},
@@ -62,11 +62,11 @@ var Functions = map[string]Function{
 }
 
 func always(comparison string) Function {
-	return Function{Verb: ijon.VerbAlways, Wrapper: "AlwaysCompare", Extra: comparison, File: "rich"}
+	return Function{Verb: probe.VerbAlways, Wrapper: "AlwaysCompare", Extra: comparison, File: "rich"}
 }
 
 func sometimes(comparison string) Function {
-	return Function{Verb: ijon.VerbSometimes, Wrapper: "SometimesCompare", Extra: comparison, File: "rich"}
+	return Function{Verb: probe.VerbSometimes, Wrapper: "SometimesCompare", Extra: comparison, File: "rich"}
 }
 
 // Neutral reports whether a function of the SDK says nothing about the program.

@@ -97,7 +97,7 @@ func Uses(path string) (texts []string) {
 // the name of v, or of the visited function if v is nil.
 func (e *editor) declareCrossing(pos token.Pos, h Hazard, v *variable) string {
 	e.Causes = ordered.Add(e.Causes, Cause{e.At(pos), e.function, h})
-	fields := fmt.Sprintf("Cause: ijongo_runtime.Cause{Pos: %q}", e.At(pos))
+	fields := fmt.Sprintf("Cause: ijongo_probe.Cause{Pos: %q}", e.At(pos))
 	name := e.Types.Name() + "." + e.function
 	if v != nil {
 		fields += ", Of: " + e.declareVariable(v)

@@ -185,9 +185,9 @@ func mayBeAddress(t types.Type) bool {
 
 const (
 	mapParameters = `func NAME[M ~map[K]V, K ijongo_seeded.Comparable, V interface{}]`
-	deleteFunc    = mapParameters + `(m M, del func(K, V) ijongo_runtime.Bool) { ijongo_seeded.DeleteFunc(PLACE, m, del) }`
+	deleteFunc    = mapParameters + `(m M, del func(K, V) ijongo_probe.Bool) { ijongo_seeded.DeleteFunc(PLACE, m, del) }`
 	equalFunc     = `func NAME[M1 ~map[K]V1, M2 ~map[K]V2, K ijongo_seeded.Comparable, V1, V2 interface{}]` +
-		`(m1 M1, m2 M2, eq func(V1, V2) ijongo_runtime.Bool) ijongo_runtime.Bool { return ijongo_seeded.EqualFunc(PLACE, m1, m2, eq) }`
+		`(m1 M1, m2 M2, eq func(V1, V2) ijongo_probe.Bool) ijongo_probe.Bool { return ijongo_seeded.EqualFunc(PLACE, m1, m2, eq) }`
 )
 
 // mapFuncs replace the functions that iterate over a map. Each has the type parameters of its original, which

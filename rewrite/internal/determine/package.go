@@ -86,7 +86,7 @@ func (p *Package) declare(suffix, text string) string {
 	if p.imports == nil {
 		p.imports = map[string]bool{}
 	}
-	for _, imported := range []string{module.Runtime, seededPath, "expvar", "iter", "slices", "uuid"} {
+	for _, imported := range []string{module.Probe, seededPath, "expvar", "iter", "slices", "uuid"} {
 		if strings.Contains(text, "ijongo_"+path.Base(imported)+".") {
 			p.imports[imported] = true
 		}
@@ -119,7 +119,7 @@ func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) { p.markWith("Ran
 
 // markWith is like Mark, with any method of seeded.Concurrent.
 func (p *Package) markWith(method string, f File, n ast.Node, parents []ast.Node) {
-	value := fmt.Sprintf("ijongo_runtime.Cause{Pos: %q}", p.At(n.Pos()))
+	value := fmt.Sprintf("ijongo_probe.Cause{Pos: %q}", p.At(n.Pos()))
 	if method != "Ran" {
 		value = "ijongo_seeded.Concurrent{Cause: " + value + "}"
 	}

@@ -7,7 +7,7 @@ import (
 	"go/types"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A goal is the outcome of a condition that a search is after: true for sometimes, false
@@ -89,7 +89,7 @@ func (m *meter) measure(g *goal) string {
 	case token.LAND:
 		m.graded = true
 		return fmt.Sprintf("%[2]s; if %[1]s == 0 { %[3]s } else { %[1]s += %[4]d }",
-			m.distance, m.measure(g.left), m.measure(g.right), ijon.Conjunct*g.right.conjuncts())
+			m.distance, m.measure(g.left), m.measure(g.right), probe.Conjunct*g.right.conjuncts())
 	case token.LOR:
 		return fmt.Sprintf("%[2]s; if %[4]s := %[1]s; %[4]s != 0 { %[1]s = 0; %[3]s; if %[4]s < %[1]s { %[1]s = %[4]s } }",
 			m.distance, m.measure(g.left), m.measure(g.right), m.Package.Prefix+"e")
@@ -98,7 +98,7 @@ func (m *meter) measure(g *goal) string {
 		m.graded = true
 		return text
 	}
-	return fmt.Sprintf("if %s { %s = %d }", missed(m.text(g.leaf), g.want), m.distance, ijon.NoMargin)
+	return fmt.Sprintf("if %s { %s = %d }", missed(m.text(g.leaf), g.want), m.distance, probe.NoMargin)
 }
 
 // comparison measures a leaf that compares numbers, or returns "". The comparison itself

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-// A Passage is what an annotation reports to suspicions and goals; see [ijon.Passage].
+// A Passage is what an annotation reports to suspicions and goals; see [probe.Passage].
 type Passage struct {
 	Values []Value  // of a stage
 	Guard  []string // the parts of its conditions, if it reports the first that is false
@@ -56,7 +56,7 @@ func NumberOf(t types.Type) types.BasicKind {
 func Bits(v constant.Value) (bits uint64, ok bool) {
 	switch v.Kind() {
 	case constant.String:
-		return ijon.TextValue(constant.StringVal(v)), true
+		return probe.TextValue(constant.StringVal(v)), true
 	case constant.Bool:
 		if constant.BoolVal(v) {
 			return 1, true
@@ -98,7 +98,7 @@ func (c *caller) passing(d *annot.Directive, args []Operand) string {
 		miss := func(part int, margin string) string { return c.Invoke("miss", idMark, fmt.Sprint(first+part), margin) }
 		return c.ownParts.around(c.Package, miss, pass()) + "; "
 	}
-	return pass(ordered.Map(ordered.Head(args, ijon.MaxValues), c.value)...) + "; "
+	return pass(ordered.Map(ordered.Head(args, probe.MaxValues), c.value)...) + "; "
 }
 
 // checkCarried checks the values of a cover, which only a stage evaluates.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Place is where a site can be.
@@ -16,7 +16,7 @@ type Place struct {
 	Pos     token.Pos // of its code
 	Text    string    // "" for the entry of a declared function
 	Stmt    ast.Stmt  // that it follows, or nil at the start of a block
-	Kind    ijon.SiteKind
+	Kind    probe.SiteKind
 	Default bool // it is a site without being asked for
 }
 
@@ -75,9 +75,9 @@ func (w *walker) function(fn ast.Node, body *ast.BlockStmt, text string) {
 	w.fn, w.substantial = fn, Substantial(body)
 	entry := Place{At: body.Lbrace + 1, Pos: fn.Pos(), Text: text, Default: w.substantial}
 	if len(body.List) > 0 && beginsWithLock(body.List[0]) {
-		entry.Kind, entry.Default = ijon.SiteLock, true
+		entry.Kind, entry.Default = probe.SiteLock, true
 	} else if !w.substantial && len(body.List) > 0 && w.setsAtomic(body.List[0]) {
-		entry.Kind, entry.Default = ijon.SiteAtomic, true
+		entry.Kind, entry.Default = probe.SiteAtomic, true
 	}
 	w.places = append(w.places, entry)
 	w.list(body.List, false)
@@ -143,30 +143,30 @@ func (w *walker) after(s ast.Stmt, rest []ast.Stmt, lockFollows bool) {
 	}
 	p := Place{At: s.End(), Pos: s.Pos(), Text: w.text(s, s.Pos(), s.End()), Stmt: s}
 	if p.Kind, p.Default = w.between(e, rest); e == unlocks && lockFollows {
-		p.Kind = ijon.SiteGap
+		p.Kind = probe.SiteGap
 	}
 	w.places = append(w.places, p)
 }
 
 // between returns the kind of the place after an effect, and whether it is a site by default.
-func (w *walker) between(e effect, rest []ast.Stmt) (ijon.SiteKind, bool) {
+func (w *walker) between(e effect, rest []ast.Stmt) (probe.SiteKind, bool) {
 	next := none
 	if len(rest) > 0 {
 		next = w.effectOf(unlabeled(rest[0]))
 	}
 	switch {
 	case e == logs:
-		return ijon.SiteLog, true
+		return probe.SiteLog, true
 	case e == unlocks || len(rest) > 0 && beginsWithLock(rest[0]):
-		return ijon.SiteLock, true
+		return probe.SiteLock, true
 	case e == signals || next == signals:
-		return ijon.SiteChannel, true
+		return probe.SiteChannel, true
 	case e == isAtomic:
-		return ijon.SiteAtomic, len(rest) > 0
+		return probe.SiteAtomic, len(rest) > 0
 	}
 	// At the end of a list, the place after the statement that has the list does as well.
 	leaves := len(rest) == 0 || next == none && annot.EndedBy(rest[:1]) != ""
-	return ijon.SiteStatement, (e == doesIO || w.substantial && e == touches) && !leaves
+	return probe.SiteStatement, (e == doesIO || w.substantial && e == touches) && !leaves
 }
 
 // inside adds the places in the blocks and literals of a statement.
@@ -239,7 +239,7 @@ func (w *walker) clauses(body *ast.BlockStmt, e effect, lockFollows bool) {
 func (w *walker) block(o opening, list []ast.Stmt, lockFollows bool) {
 	p := Place{At: o.to, Pos: o.from, Text: o.text}
 	if p.Kind, p.Default = w.between(o.effect, list); o.handles {
-		p.Kind, p.Default = ijon.SiteError, p.Default || w.substantial
+		p.Kind, p.Default = probe.SiteError, p.Default || w.substantial
 	}
 	w.places = append(w.places, p)
 	w.list(list, lockFollows)

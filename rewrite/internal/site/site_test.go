@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var kinds = [...]string{
-	ijon.SiteStatement: "statement", ijon.SiteAtomic: "atomic", ijon.SiteChannel: "channel",
-	ijon.SiteLock: "lock", ijon.SiteGap: "gap", ijon.SiteError: "error", ijon.SiteLog: "log",
+	probe.SiteStatement: "statement", probe.SiteAtomic: "atomic", probe.SiteChannel: "channel",
+	probe.SiteLock: "lock", probe.SiteGap: "gap", probe.SiteError: "error", probe.SiteLog: "log",
 }
 
 func parse(t *testing.T, src string) (*File, *token.FileSet) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file compiles the operators and conversions of numbers.
@@ -113,16 +113,16 @@ func (c *compiler) signed(e *annot.Expr, n *ast.UnaryExpr) operand {
 	case n.Op == token.XOR:
 		return complement(x)
 	case x.class == float: // 0 - x is not -0
-		return number(x.number.basic, apply(ijon.TermMul, x, numberConstant(x.number.basic, constant.MakeInt64(-1))))
+		return number(x.number.basic, apply(probe.TermMul, x, numberConstant(x.number.basic, constant.MakeInt64(-1))))
 	}
 	negated := x
-	negated.term = apply(ijon.TermSub, numberConstant(types.Int64, constant.MakeInt64(0)), x)
+	negated.term = apply(probe.TermSub, numberConstant(types.Int64, constant.MakeInt64(0)), x)
 	negated.term.Type = x.term.Type
 	return negated
 }
 
 func complement(x operand) operand {
-	return number(x.number.basic, apply(ijon.TermXor, x, numberConstant(types.Uint64, constant.MakeUint64(math.MaxUint64))))
+	return number(x.number.basic, apply(probe.TermXor, x, numberConstant(types.Uint64, constant.MakeUint64(math.MaxUint64))))
 }
 
 func (c *compiler) lacksBits(o operation) operand {
@@ -156,7 +156,7 @@ func (c *compiler) arithmetic(e *annot.Expr, n *ast.BinaryExpr) operand {
 	case isMixed:
 		return c.exact(o, x, y)
 	case o.op == token.AND_NOT:
-		return number(x.number.basic, apply(ijon.TermAnd, x, complement(y)))
+		return number(x.number.basic, apply(probe.TermAnd, x, complement(y)))
 	}
 	return number(x.number.basic, apply(operations[o.op], x, y))
 }
@@ -174,7 +174,7 @@ func (c *compiler) exact(o operation, x, y operand) operand {
 		return c.failAt(o.pos, "convert its operands to one type, as in int64(X)", "%s mixes types, and may need more than 128 bits", o.text)
 	}
 	result := operand{term: apply(operations[o.op], x, y), class: integer, number: numberType{bound: bound}}
-	result.term.Type = ijon.TypeExact
+	result.term.Type = probe.TypeExact
 	return result
 }
 
@@ -207,7 +207,7 @@ func (c *compiler) conversion(e *annot.Expr, n *ast.CallExpr, to types.BasicKind
 	case x.number.isExact() && classOf(to) == float:
 		return c.failAt(o.pos, "convert each operand", "%s converts integers of different types", o.text)
 	}
-	return number(to, ijon.Term{Op: ijon.TermConvert, Args: []ijon.Term{x.term}})
+	return number(to, probe.Term{Op: probe.TermConvert, Args: []probe.Term{x.term}})
 }
 
 // convertsTo returns the type of number that a call converts to, or Invalid if it is no such conversion.

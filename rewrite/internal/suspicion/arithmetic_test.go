@@ -12,7 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 type integers interface {
@@ -30,13 +30,13 @@ func valueOf[N numbers]() expr.Value {
 // bitsOf is what generated code passes for a number.
 func bitsOf[N numbers](v N) uint64 {
 	if valueOf[N]().Kind == expr.Float {
-		return ijon.FloatValue(float64(v))
+		return probe.FloatValue(float64(v))
 	}
 	return uint64(v)
 }
 
 // compileCondition compiles a condition about the values of a place, which it calls a, b and c.
-func compileCondition(t *testing.T, condition string, values ...expr.Value) (*ijon.Stage, annot.Errors) {
+func compileCondition(t *testing.T, condition string, values ...expr.Value) (*probe.Stage, annot.Errors) {
 	t.Helper()
 	names := []string{"a", "b", "c"}[:len(values)]
 	for _, name := range names { // each has to be used
@@ -61,7 +61,7 @@ func evaluator(t *testing.T, condition string, values ...expr.Value) func(bits .
 		t.Fatalf("%s: %v", condition, errs)
 	}
 	return func(bits ...uint64) bool {
-		var p ijon.Passage
+		var p probe.Passage
 		copy(p.Values[:], bits)
 		return stage.Admits(&p)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Context is what a suspicion needs of the program.
@@ -24,13 +24,13 @@ type Context struct {
 	// Function returns the number of the function in a call of inside.
 	Function func(name string, pos token.Position) (int, annot.Errors)
 	// Record returns the annotation that keeps the best Score of the stage with a number, which counts from 1.
-	Record func(stage *annot.Stage, number int, kind ijon.NumKind) (ijon.ID, annot.Errors)
+	Record func(stage *annot.Stage, number int, kind probe.NumKind) (probe.ID, annot.Errors)
 }
 
 // A compiler compiles one suspicion. Until [compiler.keep] has run, a term of the kind TermKept has an index of names.
 type compiler struct {
 	Context
-	stages []ijon.Stage
+	stages []probe.Stage
 	names  []*name
 	quoted []operand // the nodes that earlier stages have named by a constant
 	errs   annot.Errors
@@ -51,9 +51,9 @@ type name struct {
 }
 
 // Compile returns the stages of a suspicion. They are of no use if there are errors.
-func Compile(s *annot.Suspicion, in Context) ([]ijon.Stage, annot.Errors) {
+func Compile(s *annot.Suspicion, in Context) ([]probe.Stage, annot.Errors) {
 	c := &compiler{Context: in}
-	var unless []ijon.Stage
+	var unless []probe.Stage
 	var required []*annot.Stage
 	for i := range s.Stages {
 		c.stage, c.place = &s.Stages[i], &in.Places[i]
@@ -79,8 +79,8 @@ func (c *compiler) failAt(pos token.Position, hint, format string, args ...any) 
 	return operand{class: invalid}
 }
 
-func (c *compiler) compileStage() ijon.Stage {
-	s := ijon.Stage{Text: c.stage.Text, Place: c.place.ID}
+func (c *compiler) compileStage() probe.Stage {
+	s := probe.Stage{Text: c.stage.Text, Place: c.place.ID}
 	if c.stage.Node != nil {
 		s.Where = c.where(c.stage.Node)
 	}
@@ -92,7 +92,7 @@ func (c *compiler) compileStage() ijon.Stage {
 	}
 	if cond := c.stage.If; cond != nil {
 		for _, part := range cond.Conjuncts() {
-			s.Parts = append(s.Parts, ijon.Part{Text: expr.PartText(cond, part), Term: c.condition(cond, part).term})
+			s.Parts = append(s.Parts, probe.Part{Text: expr.PartText(cond, part), Term: c.condition(cond, part).term})
 		}
 	}
 	if c.stage.Score != nil {
@@ -101,17 +101,17 @@ func (c *compiler) compileStage() ijon.Stage {
 	return s
 }
 
-var passingNode = operand{term: ijon.Term{Op: ijon.TermNode}, class: node}
+var passingNode = operand{term: probe.Term{Op: probe.TermNode}, class: node}
 
 // where returns the conditions of "on NODE".
-func (c *compiler) where(e *annot.Expr) []ijon.Part {
+func (c *compiler) where(e *annot.Expr) []probe.Part {
 	if id, isNew := c.newName(e.Node); isNew {
 		parts := differs(c.earlierNodes())
 		c.bind(id, e.Pos, passingNode)
 		return parts
 	}
 	x := c.node(e, e.Node)
-	parts := []ijon.Part{{Text: "on " + e.Text, Term: truth(apply(ijon.TermEqual, passingNode, x)).term}}
+	parts := []probe.Part{{Text: "on " + e.Text, Term: truth(apply(probe.TermEqual, passingNode, x)).term}}
 	if x.constant == nil || slices.ContainsFunc(c.quoted, func(q operand) bool { return q.term.N == x.term.N }) {
 		return parts
 	}
@@ -133,20 +133,20 @@ func (c *compiler) earlierNodes() (nodes []operand) {
 }
 
 // differs returns the condition that the node of a passage is none of some nodes, if there are any.
-func differs(nodes []operand) []ijon.Part {
+func differs(nodes []operand) []probe.Part {
 	if len(nodes) == 0 {
 		return nil
 	}
-	all, texts := truth(apply(ijon.TermDiffers, passingNode, nodes[0])), []string{nodes[0].text}
+	all, texts := truth(apply(probe.TermDiffers, passingNode, nodes[0])), []string{nodes[0].text}
 	for _, n := range nodes[1:] {
-		all = truth(apply(ijon.TermAnd, all, truth(apply(ijon.TermDiffers, passingNode, n))))
+		all = truth(apply(probe.TermAnd, all, truth(apply(probe.TermDiffers, passingNode, n))))
 		texts = append(texts, n.text)
 	}
-	return []ijon.Part{{Text: "on a node other than " + strings.Join(texts, " and "), Term: all.term}}
+	return []probe.Part{{Text: "on a node other than " + strings.Join(texts, " and "), Term: all.term}}
 }
 
 // argument binds the argument at an index, or returns the condition that it is.
-func (c *compiler) argument(i int) []ijon.Part {
+func (c *compiler) argument(i int) []probe.Part {
 	e := &c.stage.Args[i]
 	if e.Text == "_" && i < len(c.place.Values) {
 		return nil
@@ -157,7 +157,7 @@ func (c *compiler) argument(i int) []ijon.Part {
 		return nil
 	}
 	equal := c.compare(e.Pos, token.EQL, value, c.operand(e, e.Node))
-	return []ijon.Part{{Text: value.text + " == " + e.Text, Term: equal.term}}
+	return []probe.Part{{Text: value.text + " == " + e.Text, Term: equal.term}}
 }
 
 // value returns the value of the place that the argument at an index is about.
@@ -166,8 +166,8 @@ func (c *compiler) value(i int) operand {
 	switch {
 	case i > len(values):
 		return operand{class: invalid} // the first surplus one has been reported
-	case i == ijon.MaxValues:
-		return c.failAt(pos, "write a cover with those that matter", "a stage sees at most %d values", ijon.MaxValues)
+	case i == probe.MaxValues:
+		return c.failAt(pos, "write a cover with those that matter", "a stage sees at most %d values", probe.MaxValues)
 	case i == len(values):
 		return c.failAt(pos, c.valuesHint(), "too many arguments: %s has %s", c.place.Name, plural.Of(len(values), "value"))
 	case values[i].Kind == expr.Float && values[i].Number == types.Invalid:
@@ -193,7 +193,7 @@ func (c *compiler) valuesHint() string {
 }
 
 // score compiles the max or min of a stage.
-func (c *compiler) score(s *ijon.Stage) {
+func (c *compiler) score(s *probe.Stage) {
 	x := c.operand(c.stage.Score, c.stage.Score.Node)
 	switch {
 	case x.class == invalid:
@@ -202,14 +202,14 @@ func (c *compiler) score(s *ijon.Stage) {
 	case x.constant != nil:
 		c.failAt(c.stage.Score.Pos, "name a value of a stage", "%s of the constant %s makes no progress", c.stage.Extreme, x.text)
 	default:
-		kind := ijon.KindUint
+		kind := probe.KindUint
 		if x.class == float {
-			kind = ijon.KindFloat
+			kind = probe.KindFloat
 		} else if x.term.Type.IsSigned() {
-			kind = ijon.KindInt
+			kind = probe.KindInt
 		}
 		id, errs := c.Record(c.stage, len(c.stages)+1, kind)
-		s.Score, s.Record, c.errs = []ijon.Term{x.term}, id, append(c.errs, errs...)
+		s.Score, s.Record, c.errs = []probe.Term{x.term}, id, append(c.errs, errs...)
 	}
 }
 
@@ -237,7 +237,7 @@ func (c *compiler) use(n *name) operand {
 	x := n.operand
 	if n.stage != c.stage {
 		n.lastUse = len(c.stages)
-		x.term = ijon.Term{Op: ijon.TermKept, Type: n.term.Type, N: uint64(slices.Index(c.names, n))}
+		x.term = probe.Term{Op: probe.TermKept, Type: n.term.Type, N: uint64(slices.Index(c.names, n))}
 	}
 	return x
 }
@@ -268,12 +268,12 @@ func (c *compiler) keep(written []*annot.Stage) {
 			}
 			term := n.term
 			if n.bound < i {
-				term = ijon.Term{Op: ijon.TermKept, Type: term.Type, N: uint64(k)}
+				term = probe.Term{Op: probe.TermKept, Type: term.Type, N: uint64(k)}
 			}
 			after, s.Keep = append(after, n), append(s.Keep, term)
 		}
-		if len(after) > ijon.MaxKept {
-			c.failAt(written[i].Pos, "compare fewer values", "later stages need %d values and nodes, more than %d", len(after), ijon.MaxKept)
+		if len(after) > probe.MaxKept {
+			c.failAt(written[i].Pos, "compare fewer values", "later stages need %d values and nodes, more than %d", len(after), probe.MaxKept)
 			return
 		}
 		c.renumberStage(s, before)
@@ -281,13 +281,13 @@ func (c *compiler) keep(written []*annot.Stage) {
 	}
 }
 
-func (c *compiler) renumberStage(s *ijon.Stage, kept []*name) {
-	for _, parts := range [][]ijon.Part{s.Where, s.Parts} {
+func (c *compiler) renumberStage(s *probe.Stage, kept []*name) {
+	for _, parts := range [][]probe.Part{s.Where, s.Parts} {
 		for i := range parts {
 			c.renumber(&parts[i].Term, kept)
 		}
 	}
-	for _, terms := range [][]ijon.Term{s.Keep, s.Score} {
+	for _, terms := range [][]probe.Term{s.Keep, s.Score} {
 		for i := range terms {
 			c.renumber(&terms[i], kept)
 		}
@@ -297,8 +297,8 @@ func (c *compiler) renumberStage(s *ijon.Stage, kept []*name) {
 	}
 }
 
-func (c *compiler) renumber(t *ijon.Term, kept []*name) {
-	if t.Op == ijon.TermKept {
+func (c *compiler) renumber(t *probe.Term, kept []*name) {
+	if t.Op == probe.TermKept {
 		t.N = uint64(slices.Index(kept, c.names[t.N]))
 	}
 	for i := range t.Args {

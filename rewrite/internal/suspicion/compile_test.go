@@ -11,7 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestCompile(t *testing.T) {
@@ -61,7 +61,7 @@ func TestCompile(t *testing.T) {
 }
 
 // compile compiles stages whose places are start, and p with an unsigned, a signed and a string value.
-func compile(t *testing.T, stages string) []ijon.Stage {
+func compile(t *testing.T, stages string) []probe.Stage {
 	t.Helper()
 	sidecar, errs := annot.ParseSidecar("s.ijon", []byte("ijon 1\nseq s: "+stages))
 	if len(errs) > 0 {
@@ -77,8 +77,8 @@ func compile(t *testing.T, stages string) []ijon.Stage {
 	}
 	in := Context{
 		Function: func(string, token.Position) (int, annot.Errors) { return 5, nil },
-		Record: func(_ *annot.Stage, number int, kind ijon.NumKind) (ijon.ID, annot.Errors) {
-			return ijon.ID(100*number + int(kind)), nil
+		Record: func(_ *annot.Stage, number int, kind probe.NumKind) (probe.ID, annot.Errors) {
+			return probe.ID(100*number + int(kind)), nil
 		},
 	}
 	s := sidecar.Suspicions[0].Suspicion
@@ -92,7 +92,7 @@ func compile(t *testing.T, stages string) []ijon.Stage {
 	return compiled
 }
 
-func showStage(s ijon.Stage) string {
+func showStage(s probe.Stage) string {
 	var list []string
 	for _, p := range slices.Concat(s.Where, s.Parts) {
 		list = append(list, p.Text+": "+showTerm(p.Term))
@@ -113,32 +113,32 @@ func showStage(s ijon.Stage) string {
 	return strings.Join(list, "; ")
 }
 
-var operators = map[ijon.TermOp]string{
-	ijon.TermAnd: "&&", ijon.TermOr: "||", ijon.TermSub: "-", ijon.TermRem: "%",
-	ijon.TermEqual: "==", ijon.TermDiffers: "!=", ijon.TermLess: "<", ijon.TermAtMost: "<=",
+var operators = map[probe.TermOp]string{
+	probe.TermAnd: "&&", probe.TermOr: "||", probe.TermSub: "-", probe.TermRem: "%",
+	probe.TermEqual: "==", probe.TermDiffers: "!=", probe.TermLess: "<", probe.TermAtMost: "<=",
 }
 
 // showTerm writes v0 for a value of the passage, k0 for a kept one, and exact before an operator that does not wrap around.
-func showTerm(t ijon.Term) string {
+func showTerm(t probe.Term) string {
 	switch t.Op {
-	case ijon.TermConst:
-		if t.N == ijon.TextValue("a") {
+	case probe.TermConst:
+		if t.N == probe.TextValue("a") {
 			return `"a"`
 		}
 		return fmt.Sprint(int64(t.N))
-	case ijon.TermNode:
+	case probe.TermNode:
 		return "node"
-	case ijon.TermValue:
+	case probe.TermValue:
 		return fmt.Sprint("v", t.N)
-	case ijon.TermKept:
+	case probe.TermKept:
 		return fmt.Sprint("k", t.N)
-	case ijon.TermInside:
+	case probe.TermInside:
 		return fmt.Sprintf("in%d(%s)", t.N, showTerm(t.Args[0]))
-	case ijon.TermNot:
+	case probe.TermNot:
 		return "!" + showTerm(t.Args[0])
 	}
 	op := operators[t.Op]
-	if t.Type == ijon.TypeExact {
+	if t.Type == probe.TypeExact {
 		op = "exact" + op
 	}
 	return fmt.Sprintf("(%s %s %s)", showTerm(t.Args[0]), op, showTerm(t.Args[1]))

@@ -7,16 +7,16 @@ import (
 	"math"
 
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has the types of numbers, and lets go/types compute with constants.
 
 // termTypes has the types of numbers that a stage tells apart; see [expr.NumberOf].
-var termTypes = map[types.BasicKind]ijon.TermType{
-	types.Int8: ijon.TypeInt8, types.Int16: ijon.TypeInt16, types.Int32: ijon.TypeInt32, types.Int64: ijon.TypeInt64,
-	types.Uint8: ijon.TypeUint8, types.Uint16: ijon.TypeUint16, types.Uint32: ijon.TypeUint32, types.Uint64: ijon.TypeUint64,
-	types.Float32: ijon.TypeFloat32, types.Float64: ijon.TypeFloat64,
+var termTypes = map[types.BasicKind]probe.TermType{
+	types.Int8: probe.TypeInt8, types.Int16: probe.TypeInt16, types.Int32: probe.TypeInt32, types.Int64: probe.TypeInt64,
+	types.Uint8: probe.TypeUint8, types.Uint16: probe.TypeUint16, types.Uint32: probe.TypeUint32, types.Uint64: probe.TypeUint64,
+	types.Float32: probe.TypeFloat32, types.Float64: probe.TypeFloat64,
 }
 
 // A numberType is what a compiler knows of the type of a number.
@@ -35,7 +35,7 @@ func (t numberType) isExact() bool { return t.bound != nil }
 func (t numberType) name() string { return types.Typ[t.basic].Name() }
 
 // number returns an operand that computes a term in a type.
-func number(basic types.BasicKind, term ijon.Term) operand {
+func number(basic types.BasicKind, term probe.Term) operand {
 	term.Type = termTypes[basic]
 	return operand{term: term, class: classOf(basic), number: numberType{basic: basic}}
 }
@@ -49,10 +49,10 @@ func classOf(basic types.BasicKind) class {
 
 // numberConstant returns the operand of a constant. If that is untyped, it has no term yet.
 func numberConstant(basic types.BasicKind, v constant.Value) operand {
-	x := number(basic, ijon.Term{Op: ijon.TermConst})
+	x := number(basic, probe.Term{Op: probe.TermConst})
 	if x.constant = v; x.class == float {
 		f, _ := constant.Float64Val(v)
-		x.term.N = ijon.FloatValue(f)
+		x.term.N = probe.FloatValue(f)
 	} else {
 		x.term.N, _ = expr.Bits(v)
 	}

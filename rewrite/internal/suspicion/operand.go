@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A class is all that matters of a type.
@@ -28,7 +28,7 @@ func (c class) isNumber() bool { return c == integer || c == float }
 
 // An operand is a compiled expression.
 type operand struct {
-	term     ijon.Term
+	term     probe.Term
 	class    class
 	number   numberType     // of an integer or a float
 	typ      string         // of a hash
@@ -38,7 +38,7 @@ type operand struct {
 
 // valueOperand returns the operand of the value of a place at an index.
 func valueOperand(v expr.Value, index int) operand {
-	term := ijon.Term{Op: ijon.TermValue, N: uint64(index)}
+	term := probe.Term{Op: probe.TermValue, N: uint64(index)}
 	x := operand{term: term, class: hash, typ: v.Type}
 	switch {
 	case v.Number != types.Invalid:
@@ -59,8 +59,8 @@ func valueOperand(v expr.Value, index int) operand {
 }
 
 // truth returns the operand of a term that is a bool.
-func truth(term ijon.Term) operand {
-	term.Type = ijon.TypeBool
+func truth(term probe.Term) operand {
+	term.Type = probe.TypeBool
 	return operand{term: term, class: boolean}
 }
 
@@ -71,8 +71,8 @@ func (x operand) describe() string {
 }
 
 // apply returns the term of an operation with two operands. Its type is yet to be set.
-func apply(op ijon.TermOp, x, y operand) ijon.Term {
-	return ijon.Term{Op: op, Args: []ijon.Term{x.term, y.term}}
+func apply(op probe.TermOp, x, y operand) probe.Term {
+	return probe.Term{Op: op, Args: []probe.Term{x.term, y.term}}
 }
 
 // operand compiles a part of e that has to be a value.
@@ -139,7 +139,7 @@ func (c *compiler) literal(pos token.Position, t types.Type, v constant.Value) o
 	switch v.Kind() {
 	case constant.Bool, constant.String:
 		bits, _ := expr.Bits(v)
-		x := operand{term: ijon.Term{Op: ijon.TermConst, N: bits}, class: text}
+		x := operand{term: probe.Term{Op: probe.TermConst, N: bits}, class: text}
 		if v.Kind() == constant.Bool {
 			x = truth(x.term)
 		}
@@ -187,20 +187,20 @@ func (c *compiler) unary(e *annot.Expr, n *ast.UnaryExpr) operand {
 		if x.class == invalid {
 			return x
 		}
-		return truth(ijon.Term{Op: ijon.TermNot, Args: []ijon.Term{x.term}})
+		return truth(probe.Term{Op: probe.TermNot, Args: []probe.Term{x.term}})
 	case token.ADD, token.SUB, token.XOR:
 		return c.signed(e, n)
 	}
 	return c.unsupported(e, n)
 }
 
-var operations = map[token.Token]ijon.TermOp{
-	token.LAND: ijon.TermAnd, token.LOR: ijon.TermOr,
-	token.AND: ijon.TermAnd, token.OR: ijon.TermOr, token.XOR: ijon.TermXor, token.SHL: ijon.TermShiftLeft, token.SHR: ijon.TermShiftRight,
-	token.ADD: ijon.TermAdd, token.SUB: ijon.TermSub, token.MUL: ijon.TermMul, token.QUO: ijon.TermQuo, token.REM: ijon.TermRem,
-	token.EQL: ijon.TermEqual, token.NEQ: ijon.TermDiffers,
-	token.LSS: ijon.TermLess, token.LEQ: ijon.TermAtMost,
-	token.GTR: ijon.TermLess, token.GEQ: ijon.TermAtMost, // with swapped operands
+var operations = map[token.Token]probe.TermOp{
+	token.LAND: probe.TermAnd, token.LOR: probe.TermOr,
+	token.AND: probe.TermAnd, token.OR: probe.TermOr, token.XOR: probe.TermXor, token.SHL: probe.TermShiftLeft, token.SHR: probe.TermShiftRight,
+	token.ADD: probe.TermAdd, token.SUB: probe.TermSub, token.MUL: probe.TermMul, token.QUO: probe.TermQuo, token.REM: probe.TermRem,
+	token.EQL: probe.TermEqual, token.NEQ: probe.TermDiffers,
+	token.LSS: probe.TermLess, token.LEQ: probe.TermAtMost,
+	token.GTR: probe.TermLess, token.GEQ: probe.TermAtMost, // with swapped operands
 }
 
 func (c *compiler) binary(e *annot.Expr, n *ast.BinaryExpr) operand {
@@ -257,5 +257,5 @@ func (c *compiler) call(e *annot.Expr, n *ast.CallExpr) operand {
 	}
 	function, errs := c.Function(e.Part(n.Args[0]), e.Position(n.Args[0].Pos()))
 	c.errs = append(c.errs, errs...)
-	return truth(ijon.Term{Op: ijon.TermInside, N: uint64(function), Args: []ijon.Term{on.term}})
+	return truth(probe.Term{Op: probe.TermInside, N: uint64(function), Args: []probe.Term{on.term}})
 }

@@ -4,12 +4,12 @@ import (
 	"go/types"
 
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Place is what a stage names.
 type Place struct {
-	ID      ijon.ID
+	ID      probe.ID
 	Name    string
 	Values  []expr.Value
 	Package *types.Package // nil for an event of the world
@@ -22,11 +22,11 @@ var requestValues = []expr.Value{{Text: "the operation", Kind: expr.String}, {Te
 
 // World has the events of the world.
 var World = []Place{
-	{ID: ijon.PlaceStart, Name: "start"},
-	{ID: ijon.PlaceCrash, Name: "crash"},
-	{ID: ijon.PlacePowerCut, Name: "powercut"},
-	{ID: ijon.PlacePartition, Name: "partition"},
-	{ID: ijon.PlaceHeal, Name: "heal"},
-	{ID: ijon.PlaceRequest, Name: "request", Values: requestValues},
-	{ID: ijon.PlaceAnswer, Name: "answer", Values: requestValues},
+	{ID: probe.PlaceStart, Name: "start"},
+	{ID: probe.PlaceCrash, Name: "crash"},
+	{ID: probe.PlacePowerCut, Name: "powercut"},
+	{ID: probe.PlacePartition, Name: "partition"},
+	{ID: probe.PlaceHeal, Name: "heal"},
+	{ID: probe.PlaceRequest, Name: "request", Values: requestValues},
+	{ID: probe.PlaceAnswer, Name: "answer", Values: requestValues},
 }

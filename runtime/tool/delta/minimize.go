@@ -7,7 +7,7 @@ package delta
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Minimize shrinks a failing input with at most budget calls of fails, and returns the
@@ -21,7 +21,7 @@ import (
 // some events can only be removed together, so removal, simplification and pair
 // removal alternate until none helps. If the layout has an idle kind, events are made
 // idle instead of removed.
-func Minimize(input []byte, l ijon.Layout, budget int, fails func([]byte) bool) []byte {
+func Minimize(input []byte, l probe.Layout, budget int, fails func([]byte) bool) []byte {
 	m := &minimizer{best: slices.Clone(input), header: l.Header, record: l.Record, budget: budget, fails: fails}
 	if l.Record <= 0 {
 		m.header, m.record = 0, 1

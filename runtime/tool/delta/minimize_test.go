@@ -6,13 +6,13 @@ import (
 	"bytes"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // kinds are the first bytes of the events.
-func kinds(input []byte, l ijon.Layout) (all []byte) {
+func kinds(input []byte, l probe.Layout) (all []byte) {
 	for i := l.Header; i+l.Record <= len(input); i += l.Record {
 		all = append(all, input[i])
 	}
@@ -32,7 +32,7 @@ func subsequence(events, want []byte) bool {
 // TestMinimizeWithIdleEvents has an input that fails if event 7 comes at its time, which
 // the events before it decide. None of them can go, but they can be idle.
 func TestMinimizeWithIdleEvents(t *testing.T) {
-	l := ijon.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "wait", Idle: true}, {Name: "crash"}}}
+	l := probe.Layout{Record: 2, Kinds: []probe.Kind{{Name: "wait", Idle: true}, {Name: "crash"}}}
 	input := bytes.Repeat([]byte{1, 3}, 20)
 	fails := func(in []byte) bool {
 		at := 0
@@ -50,7 +50,7 @@ func TestMinimizeWithIdleEvents(t *testing.T) {
 }
 
 func TestMinimizeKeepsTheEventsThatMatter(t *testing.T) {
-	l := ijon.Layout{Header: 3, Record: 5}
+	l := probe.Layout{Header: 3, Record: 5}
 	r := mutate.NewRNG(testseed.Of(1), 0, 0)
 	input := make([]byte, 3+1000*5)
 	r.Fill(input)
@@ -85,7 +85,7 @@ func TestMinimizeBytes(t *testing.T) {
 	input := bytes.Repeat([]byte("lorem ipsum "), 40)
 	copy(input[100:], "raft")
 	copy(input[300:], "log")
-	got := Minimize(input, ijon.Layout{}, 3000, func(in []byte) bool {
+	got := Minimize(input, probe.Layout{}, 3000, func(in []byte) bool {
 		at := bytes.Index(in, []byte("raft"))
 		return at >= 0 && bytes.Contains(in[at:], []byte("log"))
 	})
@@ -96,7 +96,7 @@ func TestMinimizeBytes(t *testing.T) {
 
 // A partition and the heal that must follow it go together or not at all.
 func TestMinimizeRemovesEventsThatBelongTogether(t *testing.T) {
-	l := ijon.Layout{Header: 1, Record: 2}
+	l := probe.Layout{Header: 1, Record: 2}
 	const cut, heal, bug = 1, 2, 3
 	got := Minimize([]byte{0, cut, 9, 7, 9, bug, 9, 7, 9, heal, 9}, l, 1000, func(in []byte) bool {
 		events := kinds(in, l)
@@ -113,7 +113,7 @@ func TestMinimizeStaysInItsBudget(t *testing.T) {
 	for budget := range 60 {
 		calls := 0
 		last := input
-		got := Minimize(input, ijon.Layout{Header: 2, Record: 3}, budget, func(in []byte) bool {
+		got := Minimize(input, probe.Layout{Header: 2, Record: 3}, budget, func(in []byte) bool {
 			calls++
 			ok := len(in) > 50
 			if ok {
@@ -128,7 +128,7 @@ func TestMinimizeStaysInItsBudget(t *testing.T) {
 }
 
 func TestMinimizeShortInputs(t *testing.T) {
-	for _, l := range []ijon.Layout{{}, {Header: 4, Record: 3}, {Record: 1}} {
+	for _, l := range []probe.Layout{{}, {Header: 4, Record: 3}, {Record: 1}} {
 		for n := range 12 {
 			input := bytes.Repeat([]byte{9}, n)
 			Minimize(input, l, 100, func([]byte) bool { return true })
@@ -143,7 +143,7 @@ func TestMinimizeShortInputs(t *testing.T) {
 // each, of which those that begin with x count.
 func TestBytesInThrees(t *testing.T) {
 	input := []byte("abcxbcabcabcxbcabcabcabcxbcabc")
-	got := Minimize(input, ijon.Layout{}, 1000, func(b []byte) bool {
+	got := Minimize(input, probe.Layout{}, 1000, func(b []byte) bool {
 		n := 0
 		for ; len(b) >= 3; b = b[3:] {
 			if b[0] == 'x' {
@@ -159,7 +159,7 @@ func TestBytesInThrees(t *testing.T) {
 
 // TestPicksFromAList: a byte that picks the third of five becomes 2.
 func TestPicksFromAList(t *testing.T) {
-	got := Minimize([]byte{252}, ijon.Layout{}, 100, func(b []byte) bool { return len(b) == 1 && b[0]%5 == 2 })
+	got := Minimize([]byte{252}, probe.Layout{}, 100, func(b []byte) bool { return len(b) == 1 && b[0]%5 == 2 })
 	if string(got) != "\x02" {
 		t.Errorf("%v", got)
 	}

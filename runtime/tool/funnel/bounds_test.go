@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -19,8 +19,8 @@ func at(seconds int) wire.Moment {
 // countRuns returns the counts of some runs, each of which passes the two stages of a suspicion at 10s and at 20s.
 func countRuns(class verdict.Class, runs ...wire.Chronicle) wire.Funnel {
 	const first, last = 0, 2
-	items := []ijon.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
-		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: ijon.Info}, {Name: "2/2 start"}, {Name: "2/2 dropped", Kind: ijon.Info},
+	items := []probe.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []probe.Bin{
+		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: probe.Info}, {Name: "2/2 start"}, {Name: "2/2 dropped", Kind: probe.Info},
 	}}}
 	c := NewCounter(Questions("s", items, nil, nil), items)
 	for _, run := range runs {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -17,8 +17,8 @@ import (
 // A Counter counts runs for some questions. For each run, call Hit and Visit with what it has touched, and then End.
 type Counter struct {
 	tallies []tally
-	marks   []mark             // by bin
-	visited map[ijon.ID]*tally // nil if no question is about visits
+	marks   []mark              // by bin
+	visited map[probe.ID]*tally // nil if no question is about visits
 	traits  traits
 	runs    uint64    // since the last call of Take
 	all     []uint64  // those with each trait
@@ -52,7 +52,7 @@ type tally struct {
 }
 
 // NewCounter returns a counter for questions about the items of a program.
-func NewCounter(questions []Question, items []ijon.Item) *Counter {
+func NewCounter(questions []Question, items []probe.Item) *Counter {
 	c := &Counter{tallies: make([]tally, len(questions))}
 	first := make([]int, len(items)+1) // the number of each item's first bin
 	for k := range items {
@@ -67,7 +67,7 @@ func NewCounter(questions []Question, items []ijon.Item) *Counter {
 		}
 		for _, id := range t.Visits {
 			if c.visited == nil {
-				c.visited = map[ijon.ID]*tally{}
+				c.visited = map[probe.ID]*tally{}
 			}
 			c.visited[id] = t
 		}
@@ -76,16 +76,16 @@ func NewCounter(questions []Question, items []ijon.Item) *Counter {
 }
 
 // mark sets the marks of an item's bins.
-func (t *tally) mark(item *ijon.Item, marks []mark) {
+func (t *tally) mark(item *probe.Item, marks []mark) {
 	if t.IsBlock() {
 		marks[0] = mark{of: t, depth: t.Reach}
-		if strings.HasSuffix(item.Name, ijon.BlockBegins) {
+		if strings.HasSuffix(item.Name, probe.BlockBegins) {
 			marks[0].depth = t.Last
 		}
 		return
 	}
 	for k, bin := range item.Bins {
-		if bin.Kind != ijon.Info {
+		if bin.Kind != probe.Info {
 			marks[k] = mark{of: t, depth: Passing(1)}
 		}
 	}
@@ -115,7 +115,7 @@ func (c *Counter) Hit(bin uint32) {
 func (c *Counter) CountsVisits() bool { return c.visited != nil }
 
 // Visit notes an annotation that has left a value or a record in the run in hand.
-func (c *Counter) Visit(id ijon.ID) {
+func (c *Counter) Visit(id probe.ID) {
 	if t := c.visited[id]; t != nil {
 		t.depth = Passing(1)
 	}
@@ -126,7 +126,7 @@ type Ending struct {
 	Class     verdict.Class // Known also if the run has gone past a known failure
 	Key       string        // of its failure
 	Traits    []wire.Trait
-	Faults    *ijon.Faults         // or nil
+	Faults    *probe.Faults        // or nil
 	Known     []string             // the keys of the known failures that it has met, in their order
 	Chronicle *wire.Chronicle      // nil for a plain fuzz function, and for a run that has ended its process
 	Origin    uint64               // the same for runs that vary one another

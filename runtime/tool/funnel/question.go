@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Question gets one answer. It is a suspicion, a changed block, or else all other annotations of a goal.
@@ -16,10 +16,10 @@ type Question struct {
 	Goal  string
 	Asked bool // its answer is part of the verdict
 
-	Suspicion *ijon.Item // or nil
-	Items     []int      // the indexes of those that it is about
-	Visits    []ijon.ID  // the annotations that it is about, if it has no items
-	Probes    []ijon.ID  // of a changed block: those at its end
+	Suspicion *probe.Item // or nil
+	Items     []int       // the indexes of those that it is about
+	Visits    []probe.ID  // the annotations that it is about, if it has no items
+	Probes    []probe.ID  // of a changed block: those at its end
 
 	// A run has reached the question at the depth Reach. Its failure breaks the question at the depth Last. These
 	// differ only for a suspicion that must never be complete, and for a block, which fails before its end.
@@ -40,19 +40,19 @@ func (d Depth) Stages() int { return int(d / perStage) }
 
 // Questions returns those of a search for a goal, or without one if that is empty. Places has the places of the stages
 // of each suspicion, by its key.
-func Questions(goal string, items []ijon.Item, annotations []ijon.Annotation, places map[string][]ijon.ID) (all []Question) {
-	if goal == ijon.ChangeGoal || goal == ijon.MutantGoal {
+func Questions(goal string, items []probe.Item, annotations []probe.Annotation, places map[string][]probe.ID) (all []Question) {
+	if goal == probe.ChangeGoal || goal == probe.MutantGoal {
 		return blocks(items, annotations)
 	}
 	return append(ofGoal(goal, items, annotations, places), blocks(items, annotations)...)
 }
 
 // blocks returns a question for each changed block.
-func blocks(items []ijon.Item, annotations []ijon.Annotation) (all []Question) {
-	probes := map[[2]string]ijon.ID{}
+func blocks(items []probe.Item, annotations []probe.Annotation) (all []Question) {
+	probes := map[[2]string]probe.ID{}
 	for id, a := range annotations {
 		if a.IsProbe() {
-			probes[[2]string{a.Package, a.Name}] = ijon.ID(id)
+			probes[[2]string{a.Package, a.Name}] = probe.ID(id)
 		}
 	}
 	indexes := map[string]int{} // in all, by name
@@ -61,10 +61,10 @@ func blocks(items []ijon.Item, annotations []ijon.Annotation) (all []Question) {
 		if !isProbe {
 			continue
 		}
-		name, begins := strings.CutSuffix(items[k].Name, ijon.BlockBegins)
+		name, begins := strings.CutSuffix(items[k].Name, probe.BlockBegins)
 		if _, known := indexes[name]; !known {
 			indexes[name] = len(all)
-			all = append(all, Question{Name: name, Goal: ijon.ChangeGoal, Reach: Passing(1), Last: 1})
+			all = append(all, Question{Name: name, Goal: probe.ChangeGoal, Reach: Passing(1), Last: 1})
 		}
 		q := &all[indexes[name]]
 		if q.Items = append(q.Items, k); !begins {
@@ -75,10 +75,10 @@ func blocks(items []ijon.Item, annotations []ijon.Annotation) (all []Question) {
 }
 
 // IsBlock reports whether the question is about a changed block. Its items are its probes, in the order of the source.
-func (q *Question) IsBlock() bool { return q.Goal == ijon.ChangeGoal && q.Suspicion == nil }
+func (q *Question) IsBlock() bool { return q.Goal == probe.ChangeGoal && q.Suspicion == nil }
 
 // ofGoal is Questions without the changed blocks.
-func ofGoal(goal string, items []ijon.Item, annotations []ijon.Annotation, places map[string][]ijon.ID) (all []Question) {
+func ofGoal(goal string, items []probe.Item, annotations []probe.Annotation, places map[string][]probe.ID) (all []Question) {
 	isStage := map[string]bool{} // by the key of an annotation
 	isAmbiguous := ambiguousNames(items)
 	for k := range items {
@@ -102,7 +102,7 @@ func ofGoal(goal string, items []ijon.Item, annotations []ijon.Annotation, place
 		return all
 	}
 	rest := Question{Name: goal, Goal: goal, Asked: true, Reach: Passing(1), Last: Passing(1)}
-	rest.Items = itemsOf(goal, items, func(i *ijon.Item) bool { return !isCheck(i) && !isStage[i.Key] })
+	rest.Items = itemsOf(goal, items, func(i *probe.Item) bool { return !isCheck(i) && !isStage[i.Key] })
 	if len(all) > 0 {
 		rest.Name += "-others"
 	} else if len(rest.Items) == 0 { // beside anything else, these only guide or judge the search
@@ -116,15 +116,15 @@ func ofGoal(goal string, items []ijon.Item, annotations []ijon.Annotation, place
 
 // HasGoals reports whether this program has a goal or a suspicion that the user has written.
 var HasGoals = sync.OnceValue(func() bool {
-	isWritten := func(goal string) bool { return goal != "" && goal != ijon.ChangeGoal && goal != ijon.MutantGoal }
-	return slices.ContainsFunc(ijon.Items(), func(i ijon.Item) bool { return isWritten(i.Goal) }) ||
-		slices.ContainsFunc(ijon.Annotations(), func(a ijon.Annotation) bool { return isWritten(a.Goal) })
+	isWritten := func(goal string) bool { return goal != "" && goal != probe.ChangeGoal && goal != probe.MutantGoal }
+	return slices.ContainsFunc(probe.Items(), func(i probe.Item) bool { return isWritten(i.Goal) }) ||
+		slices.ContainsFunc(probe.Annotations(), func(a probe.Annotation) bool { return isWritten(a.Goal) })
 })
 
 // Places returns the places of the stages of this program's suspicions, by their keys.
-func Places() map[string][]ijon.ID {
-	places := map[string][]ijon.ID{}
-	for _, s := range (ijon.Run{}).Suspicions() {
+func Places() map[string][]probe.ID {
+	places := map[string][]probe.ID{}
+	for _, s := range (probe.Run{}).Suspicions() {
 		for i := 0; i < len(s.Stages) && s.Key != ""; i++ {
 			places[s.Key] = append(places[s.Key], s.Stages[i].Place)
 		}
@@ -133,7 +133,7 @@ func Places() map[string][]ijon.ID {
 }
 
 // ambiguousNames returns the names that suspicions with different keys have.
-func ambiguousNames(items []ijon.Item) map[string]bool {
+func ambiguousNames(items []probe.Item) map[string]bool {
 	keys, isAmbiguous := map[string]string{}, map[string]bool{} // by name
 	for k := range items {
 		if item := &items[k]; item.IsSuspicion() {
@@ -147,7 +147,7 @@ func ambiguousNames(items []ijon.Item) map[string]bool {
 }
 
 // ofSuspicion returns the question of the item at an index.
-func ofSuspicion(items []ijon.Item, index int) Question {
+func ofSuspicion(items []probe.Item, index int) Question {
 	item := &items[index]
 	stages := item.Stages()
 	q := Question{Name: item.Name, Goal: item.Goal, Suspicion: item, Items: []int{index}, Reach: Passing(len(stages)), Last: Passing(len(stages))}
@@ -165,12 +165,12 @@ func ofSuspicion(items []ijon.Item, index int) Question {
 
 // IsCheck reports whether the question is a suspicion that must never be complete.
 func (q *Question) IsCheck() bool {
-	return q.Suspicion != nil && ijon.HasNever(q.Suspicion.Bins)
+	return q.Suspicion != nil && probe.HasNever(q.Suspicion.Bins)
 }
 
 // itemsOf returns the indexes of some items of a goal that have a bin to cover, and are no suspicions.
-func itemsOf(goal string, items []ijon.Item, selects func(*ijon.Item) bool) (indexes []int) {
-	isWanted := func(b ijon.Bin) bool { return b.Kind == ijon.Wanted }
+func itemsOf(goal string, items []probe.Item, selects func(*probe.Item) bool) (indexes []int) {
+	isWanted := func(b probe.Bin) bool { return b.Kind == probe.Wanted }
 	for k := range items {
 		if i := &items[k]; i.Goal == goal && !i.IsSuspicion() && slices.ContainsFunc(i.Bins, isWanted) && selects(i) {
 			indexes = append(indexes, k)
@@ -179,14 +179,14 @@ func itemsOf(goal string, items []ijon.Item, selects func(*ijon.Item) bool) (ind
 	return indexes
 }
 
-func isCheck(i *ijon.Item) bool { return ijon.Verb(i.Kind).Asserts() }
+func isCheck(i *probe.Item) bool { return probe.Verb(i.Kind).Asserts() }
 
 // visitsOf returns the annotations of a goal that leave values or records in a run, and have no bins.
-func visitsOf(goal string, annotations []ijon.Annotation) (ids []ijon.ID) {
+func visitsOf(goal string, annotations []probe.Annotation) (ids []probe.ID) {
 	for id, a := range annotations {
-		leavesValues := a.Verb == ijon.VerbSet || a.Verb == ijon.VerbInc || a.Verb == ijon.VerbState
+		leavesValues := a.Verb == probe.VerbSet || a.Verb == probe.VerbInc || a.Verb == probe.VerbState
 		if a.Goal == goal && (leavesValues || a.Verb.HasRecord()) {
-			ids = append(ids, ijon.ID(id))
+			ids = append(ids, probe.ID(id))
 		}
 	}
 	return ids

@@ -5,7 +5,7 @@ package mutate
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // changes are those to a schedule that has events.
@@ -244,16 +244,16 @@ func (t *turn) of(v int) int {
 }
 
 // event turns the fields of an event that pick nodes.
-func (t *turn) event(event []byte, fields []ijon.Field) {
+func (t *turn) event(event []byte, fields []probe.Field) {
 	for i, f := range fields {
 		if 1+i >= len(event) {
 			return
 		}
 		v := int(event[1+i])
 		switch {
-		case f == ijon.FieldNode, f == ijon.FieldNodeOrRole && v < ijon.FirstRole:
+		case f == probe.FieldNode, f == probe.FieldNodeOrRole && v < probe.FirstRole:
 			event[1+i] = t.moved(event[1+i], v%t.nodes, t.of(v%t.nodes))
-		case f == ijon.FieldLink:
+		case f == probe.FieldLink:
 			link := v % (t.nodes * t.nodes)
 			event[1+i] = t.moved(event[1+i], link, t.of(link/t.nodes)*t.nodes+t.of(link%t.nodes))
 		}

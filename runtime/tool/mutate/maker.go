@@ -3,7 +3,7 @@
 package mutate
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -49,7 +49,7 @@ type Maker interface {
 }
 
 // New is the maker for the layout that the harness has declared.
-func New(r *RNG, l ijon.Layout, maxLen int, v Vocabulary) Maker {
+func New(r *RNG, l probe.Layout, maxLen int, v Vocabulary) Maker {
 	if maxLen <= 0 || maxLen > wire.MaxInput {
 		maxLen = wire.MaxInput
 	}

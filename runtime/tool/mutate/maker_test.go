@@ -8,19 +8,19 @@ import (
 	"slices"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-var testLayout = ijon.Layout{Header: 4, Record: 6, Kinds: []ijon.Kind{{Name: "tick", Weight: 8}, {Name: "deliver", Weight: 30}, {Name: "crash", Weight: 1}, {Name: "never", Weight: -1}}}
+var testLayout = probe.Layout{Header: 4, Record: 6, Kinds: []probe.Kind{{Name: "tick", Weight: 8}, {Name: "deliver", Weight: 30}, {Name: "crash", Weight: 1}, {Name: "never", Weight: -1}}}
 
 var words = Vocabulary{Words: [][]byte{[]byte("GET "), []byte("a longer word")}, Operands: true}
 
 func makers(r *RNG, maxLen int) map[string]Maker {
 	return map[string]Maker{
 		"schedule": New(r, testLayout, maxLen, words),
-		"narrow":   New(r, ijon.Layout{Record: 1}, maxLen, words),
-		"bytes":    New(r, ijon.Layout{}, maxLen, words),
+		"narrow":   New(r, probe.Layout{Record: 1}, maxLen, words),
+		"bytes":    New(r, probe.Layout{}, maxLen, words),
 	}
 }
 
@@ -39,7 +39,7 @@ func TestMadeInputsKeepTheirShape(t *testing.T) {
 		back := bytes.Repeat([]byte{0xA5}, maxLen+8)
 		buf := back[:0:maxLen]
 		other := &Parent{Data: append([]byte(nil), m.Grow(m.Fresh(buf, 60), 60)...), NewAt: []int{3, 17, 60}}
-		other.Operands = []ijon.Operands{{A: uint64(other.Data[9]), B: 7}, {A: 1 << 40, B: 1 << 41}}
+		other.Operands = []probe.Operands{{A: uint64(other.Data[9]), B: 7}, {A: 1 << 40, B: 1 << 41}}
 		for n := range 20000 {
 			switch n % 50 {
 			case 0:
@@ -112,7 +112,7 @@ func TestScheduleMutationsAreEventAligned(t *testing.T) {
 // TestSplicesPreferProductiveWindows splices windows of numbered events and
 // counts those that end with the one that is marked.
 func TestSplicesPreferProductiveWindows(t *testing.T) {
-	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), ijon.Layout{Record: 1}, 1000, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), probe.Layout{Record: 1}, 1000, Vocabulary{})
 	other := &Parent{NewAt: []int{57}}
 	for n := byte(1); n <= 100; n++ {
 		other.Data = append(other.Data, n)
@@ -206,7 +206,7 @@ func BenchmarkMutate(b *testing.B) {
 	for name, m := range makers(NewRNG(1, 0, 0), 1<<16) {
 		buf := make([]byte, 0, 1<<16)
 		parent := &Parent{Data: append([]byte(nil), m.Fresh(buf, 1600)...), NewAt: []int{100, 1500}}
-		parent.Operands = []ijon.Operands{{A: uint64(parent.Data[9]), B: 7}, {A: 1 << 40, B: 1 << 41}}
+		parent.Operands = []probe.Operands{{A: uint64(parent.Data[9]), B: 7}, {A: 1 << 40, B: 1 << 41}}
 		b.Run(name+"/all", func(b *testing.B) {
 			b.ReportAllocs()
 			for i := 0; i < b.N; i++ {
@@ -246,11 +246,11 @@ func TestShortInputsArePadded(t *testing.T) {
 
 const longest = "123456ABCDEF123456ABC"
 
-var nodesLayout = ijon.Layout{
+var nodesLayout = probe.Layout{
 	Header: 1, Record: 3,
-	Kinds: []ijon.Kind{
-		{Name: "tick", Weight: 1, Fields: []ijon.Field{ijon.FieldNodeOrRole, ijon.FieldOther}},
-		{Name: "deliver", Weight: 1, Fields: []ijon.Field{ijon.FieldLink, ijon.FieldNode}},
+	Kinds: []probe.Kind{
+		{Name: "tick", Weight: 1, Fields: []probe.Field{probe.FieldNodeOrRole, probe.FieldOther}},
+		{Name: "deliver", Weight: 1, Fields: []probe.Field{probe.FieldLink, probe.FieldNode}},
 	},
 	Nodes: func(header []byte) int { return int(header[0]) },
 }
@@ -308,7 +308,7 @@ func TestRetargetIsAlikeInAWindow(t *testing.T) {
 // the kinds.
 func TestSwarmWithoutWeights(t *testing.T) {
 	r := NewRNG(testseed.Of(1), 0, 0)
-	s := newSwarm([]ijon.Kind{{Name: "a"}, {Name: "b"}, {Name: "never", Weight: -1}})
+	s := newSwarm([]probe.Kind{{Name: "a"}, {Name: "b"}, {Name: "never", Weight: -1}})
 	mixed := 0
 	for i := range 100 {
 		s.renew(r, nil)

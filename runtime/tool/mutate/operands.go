@@ -6,7 +6,7 @@ import (
 	"bytes"
 	"strconv"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // What an annotation has compared in the run of an entry is often part of its
@@ -26,7 +26,7 @@ const (
 )
 
 // comparison draws what a parent's run has compared, with one side as from.
-func (h *havoc) comparison() (o *ijon.Operands, swapped bool) {
+func (h *havoc) comparison() (o *probe.Operands, swapped bool) {
 	list := h.parent.Operands
 	if len(list) == 0 {
 		if list = h.other.Operands; len(list) == 0 {
@@ -37,7 +37,7 @@ func (h *havoc) comparison() (o *ijon.Operands, swapped bool) {
 }
 
 // texts is the exchange of two strings.
-func (h *havoc) texts(o *ijon.Operands, swapped bool) *exchange {
+func (h *havoc) texts(o *probe.Operands, swapped bool) *exchange {
 	x := &h.exchange
 	x.from, x.to = o.TextA.Bytes(), o.TextB.Bytes()
 	if swapped {
@@ -49,7 +49,7 @@ func (h *havoc) texts(o *ijon.Operands, swapped bool) *exchange {
 // numbers is the exchange of two numbers in one form; nil if they do not have
 // that form. Now and then the second one is the next or the one before, for
 // comparisons that are no equalities.
-func (h *havoc) numbers(o *ijon.Operands, swapped bool, form int) *exchange {
+func (h *havoc) numbers(o *probe.Operands, swapped bool, form int) *exchange {
 	a, b := o.A, o.B
 	if swapped {
 		a, b = b, a

@@ -5,8 +5,8 @@ package mutate
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // TestOperandsAreWrittenInManyForms exchanges numbers in each form, and does
@@ -35,13 +35,13 @@ func TestOperandsAreWrittenInManyForms(t *testing.T) {
 // it is not looked for, and in the last two bytes of an event, where only the
 // start of the other one fits.
 func TestOperandsOfAScheduleStayInTheirEvent(t *testing.T) {
-	ijon.Enable()
-	ijon.Run{}.NoteOperands(true)
-	ijon.Begin(1)
-	ijon.StrDist(ijon.Declare(ijon.VerbStrDist, "word"), 0, "EF", "12345")
-	ijon.Run{}.NoteOperands(false)
-	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), ijon.Layout{Header: 2, Record: 4}, 100, Vocabulary{Operands: true})
-	s.parent, s.other = &Parent{Operands: ijon.Run{}.Operands(nil)}, None
+	probe.Enable()
+	probe.Run{}.NoteOperands(true)
+	probe.Begin(1)
+	probe.StrDist(probe.Declare(probe.VerbStrDist, "word"), 0, "EF", "12345")
+	probe.Run{}.NoteOperands(false)
+	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), probe.Layout{Header: 2, Record: 4}, 100, Vocabulary{Operands: true})
+	s.parent, s.other = &Parent{Operands: probe.Run{}.Operands(nil)}, None
 	in := []byte("hhEABCEDEFEGHI")
 	replaced := false
 	for range 200 {

@@ -2,7 +2,7 @@
 
 package mutate
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import "github.com/ijongo/ijongo/runtime/tool/probe"
 
 // A Parent is an input to make mutants from, and what its run has shown that helps to
 // change it.
@@ -10,7 +10,7 @@ type Parent struct {
 	Data  []byte
 	NewAt []int // units up to and with those that brought something new, rising
 
-	Operands []ijon.Operands // that annotations have compared
+	Operands []probe.Operands // that annotations have compared
 }
 
 // None stands in for a parent where there is none to splice with.

@@ -6,13 +6,13 @@ import (
 	"bytes"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Random events have kind 0, so the others can be counted.
 var (
-	oneKind = ijon.Layout{Header: 1, Record: 1, Kinds: []ijon.Kind{{Name: "tick", Weight: 1}}}
+	oneKind = probe.Layout{Header: 1, Record: 1, Kinds: []probe.Kind{{Name: "tick", Weight: 1}}}
 	undone  = bytes.Repeat([]byte("u"), 10)
 )
 

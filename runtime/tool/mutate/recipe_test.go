@@ -5,14 +5,14 @@ package mutate
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // TestLike makes schedules by the recipe of one: most of them have its configuration and
 // its mixture of events.
 func TestLike(t *testing.T) {
-	layout := ijon.Layout{Header: 2, Record: 2, Kinds: []ijon.Kind{{Weight: 1}, {Weight: 1}, {Weight: 1}}}
+	layout := probe.Layout{Header: 2, Record: 2, Kinds: []probe.Kind{{Weight: 1}, {Weight: 1}, {Weight: 1}}}
 	s := New(NewRNG(testseed.Of(1), 0, 0), layout, 1<<16, Vocabulary{})
 	buf := make([]byte, 0, 1<<16)
 	var model []byte
@@ -38,7 +38,7 @@ func TestLike(t *testing.T) {
 }
 
 // without is how many kinds of event an input lacks.
-func without(l ijon.Layout, input []byte) int {
+func without(l probe.Layout, input []byte) int {
 	seen := map[byte]bool{}
 	for i := l.Header; i < len(input); i += l.Record {
 		seen[input[i]] = true

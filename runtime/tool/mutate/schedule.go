@@ -3,8 +3,8 @@
 package mutate
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 const (
@@ -21,7 +21,7 @@ const runCost = 100
 // A scheduler makes schedules: a header and records of fixed width.
 type scheduler struct {
 	havoc
-	layout ijon.Layout
+	layout probe.Layout
 	header int
 	record int
 	max    int // records that fit
@@ -29,7 +29,7 @@ type scheduler struct {
 	words  [][]byte // of the dictionary, that fit into an event
 }
 
-func newScheduler(r *RNG, l ijon.Layout, maxLen int, v Vocabulary) *scheduler {
+func newScheduler(r *RNG, l probe.Layout, maxLen int, v Vocabulary) *scheduler {
 	s := &scheduler{rng: r, layout: l, header: l.Header, record: l.Record, swarm: newSwarm(l.Kinds)}
 	s.max = max((maxLen-l.Header)/l.Record, 1)
 	if l.Most > 0 {

@@ -5,8 +5,8 @@ package mutate
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // swarmFactors multiply the weights of the kinds, drawn again for every run:
@@ -16,12 +16,12 @@ var swarmFactors = [4]int{0, 1, 4, 16}
 
 // A swarm draws the kinds of the events of one run.
 type swarm struct {
-	kinds   []ijon.Kind
+	kinds   []probe.Kind
 	mixture []byte // index of the factor of each kind in this run
 	upTo    []int  // cumulative weights of this run
 }
 
-func newSwarm(kinds []ijon.Kind) *swarm {
+func newSwarm(kinds []probe.Kind) *swarm {
 	kinds = ordered.Head(kinds, 256) // the kind is one byte
 	return &swarm{kinds: kinds, mixture: make([]byte, len(kinds)), upTo: make([]int, len(kinds))}
 }

@@ -3,8 +3,8 @@
 package mutate
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Vocabulary is what the code under test compares its input with.
@@ -15,13 +15,13 @@ type Vocabulary struct {
 
 // ProgramVocabulary returns the vocabulary of the running program.
 func ProgramVocabulary() (v Vocabulary) {
-	for _, a := range ijon.Annotations() {
+	for _, a := range probe.Annotations() {
 		switch a.Verb {
-		case ijon.VerbCmp, ijon.VerbDist, ijon.VerbStrDist, ijon.VerbSometimes:
+		case probe.VerbCmp, probe.VerbDist, probe.VerbStrDist, probe.VerbSometimes:
 			v.Operands = true
 		}
 	}
-	for _, w := range ijon.Dictionary() {
+	for _, w := range probe.Dictionary() {
 		v.Words = append(v.Words, []byte(w))
 	}
 	return v

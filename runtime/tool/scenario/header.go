@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A setting is a line of a scenario that is not a step.
@@ -261,7 +261,7 @@ func (r stagesLine) read(l *line, example string) {
 	at, passed := l.pos(), l.number(10, example)
 	l.expect("of", example)
 	all := l.number(10, example)
-	if passed > all || all == 0 || all > ijon.MaxStages {
+	if passed > all || all == 0 || all > probe.MaxStages {
 		l.fail(at, "%d of %d stages (write, for example: %s)", passed, all, example)
 	}
 	l.expect("of", example)

@@ -6,15 +6,15 @@ import (
 	"io"
 	"reflect"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Discards reports whether a log.Logger, whose method Writer it gets, can do without a line that formats the operands.
 // Any but numbers and strings are still formatted: their String methods may take a lock, or race.
 func (*Place) Discards(writer func() io.Writer, operands ...any) bool {
 	// To the race detector, the lock that Writer takes would order all goroutines that log.
-	return !(ijon.Run{}).Race() && draw.On() && areScalars(operands) && writer() == io.Discard
+	return !(probe.Run{}).Race() && draw.On() && areScalars(operands) && writer() == io.Discard
 }
 
 func areScalars(operands []any) bool {

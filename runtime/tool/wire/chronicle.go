@@ -5,7 +5,7 @@ package wire
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Chronicle says in which order one run of nodes or of a cluster has reached its annotations, has had its faults, and
@@ -81,6 +81,6 @@ type FirstHit struct {
 
 // A FirstVisit is when an annotation has left a value or a record.
 type FirstVisit struct {
-	ID ijon.ID
+	ID probe.ID
 	At Moment
 }

@@ -2,20 +2,20 @@
 
 package wire
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import "github.com/ijongo/ijongo/runtime/tool/probe"
 
 // A Layout is what a harness has declared of its inputs, as data.
 type Layout struct {
-	Header int         // bytes before the first record
-	Record int         // bytes of a record; 0 if there are no records
-	Kinds  []ijon.Kind // of event
-	Most   int         `json:",omitempty"` // events of the longest schedule; 0 is any number
-	Random int         `json:",omitempty"` // see ijon.Layout
-	Note   string      `json:",omitempty"` // likewise
-	Nodes  *Nodes      `json:",omitempty"` // nil if it is not known, or no function of one byte
-	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
+	Header int          // bytes before the first record
+	Record int          // bytes of a record; 0 if there are no records
+	Kinds  []probe.Kind // of event
+	Most   int          `json:",omitempty"` // events of the longest schedule; 0 is any number
+	Random int          `json:",omitempty"` // see probe.Layout
+	Note   string       `json:",omitempty"` // likewise
+	Nodes  *Nodes       `json:",omitempty"` // nil if it is not known, or no function of one byte
+	Words  [][]byte     `json:",omitempty"` // constants of the code, and those of the user's dictionary
 
-	Scenarios bool `json:",omitempty"` // see ijon.Layout
+	Scenarios bool `json:",omitempty"` // see probe.Layout
 	OfNodes   bool `json:",omitempty"` // likewise
 	Unchecked bool `json:",omitempty"` // likewise
 }
@@ -35,8 +35,8 @@ type Nodes struct {
 }
 
 // Declared is the layout as the harness has declared it.
-func (l *Layout) Declared() ijon.Layout {
-	d := ijon.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
+func (l *Layout) Declared() probe.Layout {
+	d := probe.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
 	if n := l.Nodes; n != nil {
 		d.Nodes = func(header []byte) int { return n.Of[header[n.At]] }
 	}

@@ -7,21 +7,21 @@ import (
 	"sort"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Reading is what the runs of bytes or nodes have seen of an annotation without bins. For a verb such as max that is
 // the record, its best value. For a verb such as set it is the list of values. All keys of a by clause share one
 // Reading.
 type Reading struct {
-	Verb    ijon.Verb
+	Verb    probe.Verb
 	Package string `json:",omitempty"`
 	Name    string
 	Key     string
-	Expr    string       `json:",omitempty"`
-	Pos     string       `json:",omitempty"`
-	Goal    string       `json:",omitempty"`
-	Kind    ijon.NumKind `json:",omitempty"`
+	Expr    string        `json:",omitempty"`
+	Pos     string        `json:",omitempty"`
+	Goal    string        `json:",omitempty"`
+	Kind    probe.NumKind `json:",omitempty"`
 
 	Record string   `json:",omitempty"`
 	Rank   uint64   `json:",omitempty,string"` // a better record has a higher rank
@@ -128,9 +128,9 @@ func sortsBefore(a, b string) bool {
 // A Gain is what a run of bytes or nodes has reached before any other run of its worker, whether or not the search
 // keeps its input. The first run of a process always has one.
 type Gain struct {
-	Runs     uint64    // of this process until then
-	Edges    []uint32  `json:",omitempty"`
-	Bins     []uint32  `json:",omitempty"`
-	Readings []Reading `json:",omitempty"` // with only the new values
-	Causes   []ijon.ID `json:",omitempty"` // the annotations for which the ancestors of the input were kept
+	Runs     uint64     // of this process until then
+	Edges    []uint32   `json:",omitempty"`
+	Bins     []uint32   `json:",omitempty"`
+	Readings []Reading  `json:",omitempty"` // with only the new values
+	Causes   []probe.ID `json:",omitempty"` // the annotations for which the ancestors of the input were kept
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Played is what a simulated cluster reports of a run, beside its outcome.
@@ -157,9 +157,9 @@ type Record struct {
 	ID, After, Rival int `json:",omitempty"`
 
 	// In a census:
-	Pos   string        `json:",omitempty"` // file:line of a site
-	Site  ijon.SiteKind `json:",omitempty"`
-	Stack int           `json:",omitempty"` // of a disk call or a goroutine; see [Played.StackOf]
+	Pos   string         `json:",omitempty"` // file:line of a site
+	Site  probe.SiteKind `json:",omitempty"`
+	Stack int            `json:",omitempty"` // of a disk call or a goroutine; see [Played.StackOf]
 
 	// In the census of an Experiment, where the site of an error has a Stack too:
 	Request int `json:",omitempty"` // 1 + the step for whose call a site is reached, or 0

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // MaxInput is the longest input, in bytes.
@@ -29,7 +29,7 @@ type sharedMemory struct {
 	held           atomic.Bool   // the campaign wants no further run to begin
 	length, causes int64         // of input and ids
 	input          [MaxInput]byte
-	ids            [MaxCauses]ijon.ID
+	ids            [MaxCauses]probe.ID
 	hits           atomic.Uint32 // of bins
 	bins           [maxLastBins]atomic.Uint32
 }
@@ -88,7 +88,7 @@ func (s *Shared) Close() error { return posix.Unmap(s.mem) }
 // Start records the start of a run of input, and why its ancestors were kept. An input
 // longer than MaxInput is the caller's error and is truncated. A nil Shared records
 // nothing.
-func (s *Shared) Start(input []byte, causes []ijon.ID) {
+func (s *Shared) Start(input []byte, causes []probe.ID) {
 	if s == nil {
 		return
 	}
@@ -170,11 +170,11 @@ func (s *Shared) Input() ([]byte, error) {
 }
 
 // Causes returns the IDs for which that input's ancestors were kept, possibly with
-// duplicates: annotations, ijon.EdgesID, or items from ijon.FirstItem on.
-func (s *Shared) Causes() ([]ijon.ID, error) {
+// duplicates: annotations, probe.EdgesID, or items from probe.FirstItem on.
+func (s *Shared) Causes() ([]probe.ID, error) {
 	n := uint64(s.causes)
 	if n > MaxCauses {
 		return nil, errors.New("shared file: impossible number of causes")
 	}
-	return append([]ijon.ID(nil), s.ids[:n]...), nil
+	return append([]probe.ID(nil), s.ids[:n]...), nil
 }

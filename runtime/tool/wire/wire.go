@@ -23,8 +23,8 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -95,7 +95,7 @@ type Config struct {
 
 	BeforeSearch bool `json:",omitempty"` // in mode describe: a search with this Goal and Without follows
 
-	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
+	Mutant int `json:",omitempty"` // in all runs; see probe.Mutants.On
 
 	// Masks is the text of the [MasksFile] in UTF-8 and in the current format, or "" if that is what the file has.
 	Masks string `json:",omitempty"`
@@ -140,18 +140,18 @@ type Spent struct {
 
 // A Description is what a campaign needs to know of a target.
 type Description struct {
-	Args             []string          // parameter types of the fuzz function after *testing.T
-	Seeds            [][]byte          // f.Add and testdata/fuzz, in the flat form of package args
-	Counters         int               // edge counters
-	Annotations      []ijon.Annotation // indexed by ID
-	Items            []ijon.Item       // what has bins, in the order of the bins
-	Readings         []Reading         `json:",omitempty"` // of bytes or nodes, all empty
-	Early            []int             `json:",omitempty"` // the counters of bytes or nodes that were hit before the first run
-	Draws            bool              `json:",omitempty"` // the code takes random numbers, map orders or the time from its input
-	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
-	Servers          []string          `json:",omitempty"` // the packages of the code under test
+	Args             []string           // parameter types of the fuzz function after *testing.T
+	Seeds            [][]byte           // f.Add and testdata/fuzz, in the flat form of package args
+	Counters         int                // edge counters
+	Annotations      []probe.Annotation // indexed by ID
+	Items            []probe.Item       // what has bins, in the order of the bins
+	Readings         []Reading          `json:",omitempty"` // of bytes or nodes, all empty
+	Early            []int              `json:",omitempty"` // the counters of bytes or nodes that were hit before the first run
+	Draws            bool               `json:",omitempty"` // the code takes random numbers, map orders or the time from its input
+	Module, Manifest string             // path of the main module, and the hash of the copy's manifest.json
+	Servers          []string           `json:",omitempty"` // the packages of the code under test
 
-	Places map[string][]ijon.ID `json:",omitempty"` // of the stages of each suspicion, by its key
+	Places map[string][]probe.ID `json:",omitempty"` // of the stages of each suspicion, by its key
 
 	Layout
 }
@@ -316,7 +316,7 @@ const (
 	OK       Ending = ""
 	Failed   Ending = "failed"   // t.Fail or its like
 	Panic    Ending = "panic"    // on the goroutine of the run
-	Violated Ending = "violated" // a check named by ijon.Violated or always
+	Violated Ending = "violated" // a check named by probe.Violated or always
 	Crash    Ending = "crash"    // the process died
 	Exit     Ending = "exit"     // the process ended with os.Exit
 	Hang     Ending = "hang"     // longer than the timeout
@@ -331,7 +331,7 @@ type Touched struct {
 	Bins     []uint32 // by their numbers
 	Edges    []uint32 `json:",omitempty"` // the numbers of their counters, in order
 
-	Visited []ijon.ID     `json:",omitempty"` // the annotations that have left a value or a record
+	Visited []probe.ID    `json:",omitempty"` // the annotations that have left a value or a record
 	Class   verdict.Class `json:",omitempty"` // how the run counts for a goal, unless it has failed
 
 	Chronicle *Chronicle `json:",omitempty"` // of nodes or a cluster with goals

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"runtime/debug"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -22,7 +22,7 @@ func (r *runner) ownFault() error {
 			return err
 		}
 	}
-	if r.res.Ending == wire.OK || ijon.Declared().Scenarios { // the errors that a simulated machine sees are injected
+	if r.res.Ending == wire.OK || probe.Declared().Scenarios { // the errors that a simulated machine sees are injected
 		return nil
 	}
 	return crash.Behind(r.res.Text)

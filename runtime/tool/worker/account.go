@@ -5,10 +5,10 @@ package worker
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -64,7 +64,7 @@ func (a *accountant) book(r *runner, made *Attempt, o *wire.Outcome) {
 		ran.Cost.Kind = made.Kind
 	}
 	a.charge(ran.Cost.Kind, cpu, 1)
-	ran.Cost.CPU, ran.Cost.Turns = cpu, ijon.Run{}.Work()
+	ran.Cost.CPU, ran.Cost.Turns = cpu, probe.Run{}.Work()
 	if ran.LeftOut != "" || !a.dearest.IsDear(cpu) {
 		return
 	}

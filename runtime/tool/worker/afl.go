@@ -5,11 +5,11 @@ package worker
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/afl"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -44,11 +44,11 @@ func hostAFL(f *testing.F, fn any, signature args.Signature, e Engine) {
 		f.Fatal(err)
 	}
 	atFirstSeed(f, fn, func(t *testing.T) {
-		ijon.Enable()
+		probe.Enable()
 		d := &aflMode{child: c, nodes: e.Nodes, area: feedback.NewAFLMap(c), gauge: newGauge(c.MemLimit)}
 		r := newRunner(caller(fn, signature), e, nil)
 		if err := r.loop(t, d); err != nil {
-			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
+			c.Fail(probe.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
 		}
 	})
 }
@@ -65,12 +65,12 @@ func (d *aflMode) done(_ []byte, o *wire.Outcome) {
 	d.runs++
 	d.area.Fill()
 	if o.Ending != "" {
-		d.child.Fail(ijon.Event(), o.Text)
+		d.child.Fail(probe.Event(), o.Text)
 	}
 	if d.runs >= leakRuns && d.runs%weighEvery == 0 && d.gauge.full() {
-		d.child.Leave(ijon.Event())
+		d.child.Leave(probe.Event())
 	}
-	d.child.Done(ijon.Event())
+	d.child.Done(probe.Event())
 }
 
 func (d *aflMode) err() error { return nil }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -20,7 +20,7 @@ type passing struct {
 }
 
 func (p *passing) start() {
-	run.PassKnownAnnotations(func(v *ijon.Violation) {
+	run.PassKnownAnnotations(func(v *probe.Violation) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		for _, f := range p.failures {
@@ -28,7 +28,7 @@ func (p *passing) start() {
 				return
 			}
 		}
-		ijon.Logf("known: %v", v)
+		probe.Logf("known: %v", v)
 		p.failures = append(p.failures, run.Failure{Check: v.Oracle, Text: v.Error()})
 	})
 }
@@ -114,7 +114,7 @@ func (w *Worker) firstMatch(o *wire.Outcome) bool {
 func (w *Worker) sendExample(a *wire.Aside, o *wire.Outcome, before []run.Failure) {
 	a.Example = &wire.Example{Outcome: w.reported(o)}
 	for _, f := range before {
-		a.Example.Before = append(a.Example.Before, ijon.ViolationKey(f.Check, f.State))
+		a.Example.Before = append(a.Example.Before, probe.ViolationKey(f.Check, f.State))
 	}
 	w.sendAside(a)
 }
@@ -130,7 +130,7 @@ func (w *Worker) sendAside(a *wire.Aside) {
 // reported returns the outcome of the run in hand with all that a campaign needs to keep it.
 func (w *Worker) reported(o *wire.Outcome) wire.Outcome {
 	found := *o
-	found.Input, found.Events, found.Hash = append([]byte(nil), w.Input()...), ijon.Event(), w.Feedback.Hash()
+	found.Input, found.Events, found.Hash = append([]byte(nil), w.Input()...), probe.Event(), w.Feedback.Hash()
 	if r := w.run.executor; r != nil {
 		found.Played = r.Read(found.Input)
 	}

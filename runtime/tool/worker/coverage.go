@@ -6,9 +6,9 @@ import (
 	"os"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -53,7 +53,7 @@ func (c *coverage) add(f *feedback.Run) (first bool) {
 // count is add for bins. What was declared since the campaign began is left out.
 func (c *coverage) count(f *feedback.Run) (first bool) {
 	c.hit, c.first = c.hit[:0], c.first[:0]
-	for _, t := range f.Maps[ijon.Bins] {
+	for _, t := range f.Maps[probe.Bins] {
 		if int(t.Element) >= len(c.bins) {
 			continue
 		}
@@ -86,7 +86,7 @@ func (c *coverage) take(counters []byte) {
 func (w *Worker) CoverUntil(n int) {
 	c := w.cover
 	c.hit, c.first = c.hit[:0], c.first[:0]
-	for _, t := range w.Feedback.Maps[ijon.Bins] {
+	for _, t := range w.Feedback.Maps[probe.Bins] {
 		if int(t.Element) < len(c.bins) && int(t.Event) < n {
 			c.hit = append(c.hit, uint32(t.Element))
 		}

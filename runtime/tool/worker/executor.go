@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -28,11 +28,11 @@ func HookExecutor(f *testing.F, e Engine) {
 
 // execute lets the executor make a run.
 func (r *runner) execute(input []byte) {
-	r.request.Input, r.request.Trace = input, ijon.Tracing()
+	r.request.Input, r.request.Trace = input, probe.Tracing()
 	r.outcome, r.aborted = r.executor.Run(&r.request)
 	for _, record := range r.outcome.Timeline {
 		for line := range strings.SplitSeq(record.String(), "\n") {
-			ijon.Logf("%s", line)
+			probe.Logf("%s", line)
 		}
 	}
 }

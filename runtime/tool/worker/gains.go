@@ -5,8 +5,8 @@ package worker
 import (
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -14,7 +14,7 @@ import (
 // the campaign as a [wire.Gain]. They serve the reports. Unlike the feedback of a search, gains also sees random and
 // failing runs.
 type gains struct {
-	annotations []ijon.Annotation
+	annotations []probe.Annotation
 	ranks       []uint64       // by annotation: the rank of its best value so far
 	panicked    []bool         // by annotation: a panic of its expression has been reported
 	readings    []wire.Reading // for the next gain
@@ -22,28 +22,28 @@ type gains struct {
 }
 
 func newGains() *gains {
-	all := ijon.Annotations()
+	all := probe.Annotations()
 	g := &gains{annotations: all, ranks: make([]uint64, len(all)), panicked: make([]bool, len(all))}
-	var withValues []ijon.ID
+	var withValues []probe.ID
 	for id := range all {
 		if hasReading(&all[id]) && !all[id].Verb.HasRecord() {
-			withValues = append(withValues, ijon.ID(id))
+			withValues = append(withValues, probe.ID(id))
 		}
 	}
-	ijon.Run{}.ListValues(withValues, wire.MaxValues+1) // one more shows that the list is not complete
+	probe.Run{}.ListValues(withValues, wire.MaxValues+1) // one more shows that the list is not complete
 	return g
 }
 
 // hasReading reports whether the reports show an annotation's record or values. They do not if it has bins, or if
 // ijongo has inserted it to aim the search at changed code or at a mutant.
-func hasReading(a *ijon.Annotation) bool {
-	if a.Goal == ijon.ChangeGoal || a.Goal == ijon.MutantGoal {
+func hasReading(a *probe.Annotation) bool {
+	if a.Goal == probe.ChangeGoal || a.Goal == probe.MutantGoal {
 		return false
 	}
 	switch a.Verb {
-	case ijon.VerbSet, ijon.VerbInc, ijon.VerbState, ijon.VerbBuggify:
+	case probe.VerbSet, probe.VerbInc, probe.VerbState, probe.VerbBuggify:
 		return true
-	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
+	case probe.VerbAction, probe.VerbCtx, probe.VerbXor:
 		// A harness can also call these verbs as functions. Such a call passes no ID, so its values belong nowhere.
 		isComment := a.Pos != ""
 		return isComment
@@ -51,12 +51,12 @@ func hasReading(a *ijon.Annotation) bool {
 	return a.Verb.HasRecord()
 }
 
-func emptyReading(a *ijon.Annotation) wire.Reading {
+func emptyReading(a *probe.Annotation) wire.Reading {
 	return wire.Reading{Verb: a.Verb, Package: a.Package, Name: a.Name, Key: a.Key, Expr: a.Expr, Pos: a.Pos, Goal: a.Goal, Kind: a.Kind}
 }
 
 // emptyReadings returns the readings before the first run.
-func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
+func emptyReadings(all []probe.Annotation) (list []wire.Reading) {
 	for i := range all {
 		if hasReading(&all[i]) {
 			list = append(list, emptyReading(&all[i]))
@@ -67,7 +67,7 @@ func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
 
 // noteRecords adds the records that the current run has broken to the next gain.
 func (g *gains) noteRecords(f *feedback.Run) {
-	for _, slot := range f.Maps[ijon.Slots] { // a slot has the rank of an annotation's best value in the run
+	for _, slot := range f.Maps[probe.Slots] { // a slot has the rank of an annotation's best value in the run
 		isRecord := int(slot.ID) < len(g.ranks) && slot.Value > g.ranks[slot.ID]
 		if !isRecord {
 			continue
@@ -82,13 +82,13 @@ func (g *gains) noteRecords(f *feedback.Run) {
 }
 
 // addReading adds an empty reading of an annotation to the next gain.
-func (g *gains) addReading(id ijon.ID) *wire.Reading {
+func (g *gains) addReading(id probe.ID) *wire.Reading {
 	g.readings = append(g.readings, emptyReading(&g.annotations[id]))
 	return &g.readings[len(g.readings)-1]
 }
 
 // SendGain reports what the latest run is the first to reach, and returns whether there is any such thing.
-// It may change the edge counters; see [ijon.Run.NewValues].
+// It may change the edge counters; see [probe.Run.NewValues].
 func (w *Worker) SendGain() bool {
 	n := w.gains.send(w.link, w.cover, w.Counts.Execs, w.attempt.Causes)
 	w.Counts.Edges += n[0]
@@ -98,14 +98,14 @@ func (w *Worker) SendGain() bool {
 
 // send reports the gain of the current run, if there is any. It returns the numbers of new edges, values, records and
 // bins.
-func (g *gains) send(to *Link, c *coverage, runs uint64, causes []ijon.ID) [4]int {
+func (g *gains) send(to *Link, c *coverage, runs uint64, causes []probe.ID) [4]int {
 	newRecords := len(g.readings) // from noteRecords
-	ijon.Run{}.NewValues(func(id ijon.ID, text string) {
+	probe.Run{}.NewValues(func(id probe.ID, text string) {
 		g.addReading(id).Values = []string{strings.ToValidUTF8(text, "?")}
 	})
 	newValues := len(g.readings) - newRecords
 	found := [...]int{len(c.newEdges), newValues, newRecords, len(c.newBins)}
-	for id := range (ijon.Run{}).AllSkipped {
+	for id := range (probe.Run{}).AllSkipped {
 		if int(id) < len(g.panicked) && !g.panicked[id] && hasReading(&g.annotations[id]) {
 			g.panicked[id] = true
 			g.addReading(id).Panicked = true

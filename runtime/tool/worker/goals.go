@@ -5,41 +5,43 @@ package worker
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // newGoalCounter returns the counter of a search for a goal, which may be empty. It is nil if there is nothing to answer.
 func newGoalCounter(goal string) *funnel.Counter {
-	questions := funnel.Questions(goal, ijon.Items(), ijon.Annotations(), funnel.Places())
+	questions := funnel.Questions(goal, probe.Items(), probe.Annotations(), funnel.Places())
 	if len(questions) == 0 {
 		return nil
 	}
-	return funnel.NewCounter(questions, ijon.Items())
+	return funnel.NewCounter(questions, probe.Items())
 }
 
-// watchBins passes on the first hit of each bin in the runs of this process, if the program has goals. Nodes date it for
-// their chronicle. The shared memory gets it so that the campaign knows how far a run had got that ends the process.
-func watchBins(r *runner, config wire.Config) {
+// firstHitOf returns the function that passes on the first hit of each bin, or nil if the program has no goals. Nodes date
+// it for their chronicle. The shared memory gets it so that the campaign knows how far a run had got that ends the
+// process.
+func firstHitOf(r *runner, config wire.Config) func(bin uint32) {
 	var listeners []func(bin uint32)
-	hasGoal := func(i ijon.Item) bool { return i.Goal != "" && i.Goal != ijon.MutantGoal }
-	if r.shared != nil && r.executor == nil && slices.ContainsFunc(ijon.Items(), hasGoal) {
+	hasGoal := func(i probe.Item) bool { return i.Goal != "" && i.Goal != probe.MutantGoal }
+	if r.shared != nil && r.executor == nil && slices.ContainsFunc(probe.Items(), hasGoal) {
 		listeners = append(listeners, r.shared.NoteBin)
 	}
 	asksNothing := config.Mode == wire.Search && config.Goal == "" && len(funnel.Places()) == 0
 	if r.nodes != nil && funnel.HasGoals() && !asksNothing {
 		listeners = append(listeners, r.nodes.KeepChronicles())
 	}
-	if listeners != nil {
-		ijon.Run{}.OnBin(func(bin uint32) {
-			for _, note := range listeners {
-				note(bin)
-			}
-		})
+	if listeners == nil {
+		return nil
+	}
+	return func(bin uint32) {
+		for _, note := range listeners {
+			note(bin)
+		}
 	}
 }
 
@@ -48,7 +50,7 @@ func (w *Worker) countGoals(o *wire.Outcome) {
 	if w.goals == nil {
 		return
 	}
-	for _, t := range w.Feedback.Maps[ijon.Bins] {
+	for _, t := range w.Feedback.Maps[probe.Bins] {
 		w.goals.Hit(uint32(t.Element))
 	}
 	if w.goals.CountsVisits() {
@@ -75,7 +77,7 @@ func (w *Worker) countGoals(o *wire.Outcome) {
 // knownKeys returns those of the known failures that the run in hand has gone past, and of one that has ended it.
 func (w *Worker) knownKeys(o *wire.Outcome) (keys []string) {
 	for _, f := range w.run.outcome.Passed {
-		keys = append(keys, ijon.ViolationKey(f.Check, f.State))
+		keys = append(keys, probe.ViolationKey(f.Check, f.State))
 	}
 	if o.Ending != wire.OK && w.class(o) == wire.Known {
 		keys = ordered.Add(keys, o.Key)

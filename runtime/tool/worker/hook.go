@@ -10,13 +10,13 @@ import (
 	"runtime/debug"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -107,17 +107,17 @@ func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.
 	}
 	defer shared.Close()
 	cover := newCoverage(covered, config.Worker)
-	ijon.Enable()
+	probe.Enable()
 	r := newRunner(call, e, shared)
-	watchBins(r, config)
-	defer ijon.Run{}.OnBin(nil) // before the shared memory goes
+	listener := &probe.Listener{FirstHit: firstHitOf(r, config)}
 	if e.Executor == nil {
 		r.mutate(config.Mutant)
 		r.known.start()
-		ijon.Run{}.OnStep(r.stepped)
-		defer ijon.Run{}.OnStep(nil) // before the shared memory goes
+		listener.Step = r.stepped
 		traceLogFatal()
 	}
+	probe.Run{}.Listen(listener)
+	defer probe.Run{}.Unlisten(listener) // before the shared memory goes
 	if config.Mode == wire.Serve {
 		return r.loop(host, newServer(r, link, cover))
 	}
@@ -155,18 +155,18 @@ func tune(stack int) {
 func describe(f *testing.F, fn any, signature args.Signature, link *Link) {
 	d := &wire.Description{
 		Args:        signature,
-		Counters:    len(ijon.Counters()),
-		Annotations: ijon.Annotations(),
-		Items:       ijon.Items(),
-		Servers:     ijon.ServerPackages(),
+		Counters:    len(probe.Counters()),
+		Annotations: probe.Annotations(),
+		Items:       probe.Items(),
+		Servers:     probe.ServerPackages(),
 		Places:      funnel.Places(),
-		Layout:      layoutOf(ijon.Declared()),
+		Layout:      layoutOf(probe.Declared()),
 	}
-	d.Module, d.Manifest = ijon.Program()
+	d.Module, d.Manifest = probe.Program()
 	if !d.IsCluster() {
 		d.Readings = emptyReadings(d.Annotations)
 		d.Draws = draw.Wanted()
-		for at := range feedback.Counted(ijon.Counters()) {
+		for at := range feedback.Counted(probe.Counters()) {
 			d.Early = append(d.Early, at)
 		}
 	}

@@ -5,13 +5,13 @@ package worker
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // layoutOf is a layout as data, for programs that make inputs outside of the target.
-func layoutOf(l ijon.Layout) wire.Layout {
+func layoutOf(l probe.Layout) wire.Layout {
 	return wire.Layout{
 		Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most, Random: l.Random, Note: l.Note, Scenarios: l.Scenarios, Unchecked: l.Unchecked,
 		OfNodes: l.OfNodes, Nodes: nodesOf(l), Words: mutate.ProgramVocabulary().Words,
@@ -25,7 +25,7 @@ const (
 
 // nodesOf is the function Nodes of a layout as a table; nil if there is no function,
 // or if it depends on more than one byte of the header.
-func nodesOf(l ijon.Layout) *wire.Nodes {
+func nodesOf(l probe.Layout) *wire.Nodes {
 	if l.Nodes == nil || l.Header == 0 || l.Header > maxConfiguration {
 		return nil
 	}
@@ -48,7 +48,7 @@ func nodesOf(l ijon.Layout) *wire.Nodes {
 
 // nodesBy is the number of nodes for each value of one byte of a header; the others
 // are zero.
-func nodesBy(l ijon.Layout, header []byte, at int) *wire.Nodes {
+func nodesBy(l probe.Layout, header []byte, at int) *wire.Nodes {
 	t := &wire.Nodes{At: at, Of: make([]int, 256)}
 	for v := range t.Of {
 		header[at] = byte(v)

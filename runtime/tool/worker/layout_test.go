@@ -7,14 +7,14 @@ import (
 	"reflect"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // TestLayoutsAreData sends a layout through JSON and back.
 func TestLayoutsAreData(t *testing.T) {
-	want := ijon.Layout{Header: 3, Record: 4, Kinds: []ijon.Kind{
-		{Name: "tick", Weight: 8, Fields: []ijon.Field{ijon.FieldNode, ijon.FieldOther}},
+	want := probe.Layout{Header: 3, Record: 4, Kinds: []probe.Kind{
+		{Name: "tick", Weight: 8, Fields: []probe.Field{probe.FieldNode, probe.FieldOther}},
 		{Name: "heal"},
 	}}
 	want.Nodes = func(header []byte) int { return 3 + 2*int(header[1]&1) }
@@ -53,14 +53,14 @@ func TestNodesByOneByte(t *testing.T) {
 		{"word", func(h []byte) int { return 3 + (int(h[1])<<8|int(h[2]))%3 }, -1},
 		{"unknown", nil, -1},
 	} {
-		switch got := nodesOf(ijon.Layout{Header: 4, Record: 2, Nodes: c.nodes}); {
+		switch got := nodesOf(probe.Layout{Header: 4, Record: 2, Nodes: c.nodes}); {
 		case got == nil && c.at >= 0:
 			t.Errorf("%s: no table", c.name)
 		case got != nil && got.At != c.at:
 			t.Errorf("%s: by byte %d", c.name, got.At)
 		}
 	}
-	if nodesOf(ijon.Layout{Record: 2, Nodes: func([]byte) int { return 3 }}) != nil {
+	if nodesOf(probe.Layout{Record: 2, Nodes: func([]byte) int { return 3 }}) != nil {
 		t.Error("a table without a header")
 	}
 }

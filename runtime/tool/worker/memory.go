@@ -9,9 +9,9 @@ import (
 	"runtime/metrics"
 	"syscall"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // limitMemory makes the kernel refuse memory beyond limit bytes. A run that takes
@@ -66,7 +66,7 @@ func newGauge(limit int64) gauge {
 // goroutines. With the race detector it is the resident memory, because the detector
 // keeps some for each goroutine that has ever run.
 func (g gauge) held() (sum int64) {
-	if (ijon.Run{}).Race() {
+	if (probe.Run{}).Race() {
 		if resident, _, err := mapped(); err == nil { // only Linux tells
 			return resident
 		}

@@ -5,15 +5,15 @@ package worker
 import (
 	"math/bits"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // mutate gives a target without an executor its switch, if it has mutants. On is as in wire.Config.
 func (r *runner) mutate(on int) {
-	if m := (&ijon.Mutants{On: on}); len(m.Uses()) > 0 {
+	if m := (&probe.Mutants{On: on}); len(m.Uses()) > 0 {
 		r.mutants = m
-		ijon.Run{}.Mutate(m)
+		probe.Run{}.Mutate(m)
 	}
 }
 
@@ -42,7 +42,7 @@ func (w *Worker) reportMutants(o *wire.Outcome) {
 		}
 	}
 	if len(reached) > 0 {
-		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: w.Input(), Work: ijon.Run{}.Work(), Mutants: reached}})
+		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: w.Input(), Work: probe.Run{}.Work(), Mutants: reached}})
 	}
 }
 

@@ -6,9 +6,9 @@ import (
 	"reflect"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -80,7 +80,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 // run of a process, and not in the second. The run that counts repeats any failure or mistake.
 func (s *server) rehearse(input []byte) {
 	r := s.run
-	if r.nodes == nil || r.request.Draws() || !(ijon.Run{}).Race() {
+	if r.nodes == nil || r.request.Draws() || !(probe.Run{}).Race() {
 		return
 	}
 	narrate.Stop()

@@ -3,8 +3,8 @@
 package worker
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -20,10 +20,10 @@ type observedCover struct {
 	runs uint64
 }
 
-func newRunCounter(items []ijon.Item) runCounter {
+func newRunCounter(items []probe.Item) runCounter {
 	c := runCounter{covers: map[uint64]*observedCover{}}
 	for i := range items {
-		if item := &items[i]; item.Kind == string(ijon.VerbCover) && item.Observe {
+		if item := &items[i]; item.Kind == string(probe.VerbCover) && item.Observe {
 			c.covers[uint64(item.First)] = &observedCover{name: item.Name}
 		}
 	}
@@ -36,7 +36,7 @@ func (c *runCounter) add(f *feedback.Run) {
 	if len(c.covers) == 0 {
 		return
 	}
-	for _, t := range f.Maps[ijon.Bins] {
+	for _, t := range f.Maps[probe.Bins] {
 		if cover := c.covers[t.Element]; cover != nil {
 			cover.runs++
 		}

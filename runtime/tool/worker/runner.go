@@ -11,11 +11,11 @@ import (
 	"sync/atomic"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -44,17 +44,17 @@ type runner struct {
 	counters []byte
 	scratch  []byte // the input that user code sees and may spoil
 
-	input  []byte    // of the run in progress; the mode's
-	causes []ijon.ID // of that run, from the mode
-	open   bool      // a run has begun and is not over
-	last   bool      // the mode has no more
+	input  []byte     // of the run in progress; the mode's
+	causes []probe.ID // of that run, from the mode
+	open   bool       // a run has begun and is not over
+	last   bool       // the mode has no more
 	exit   exit
 	res    wire.Outcome
 	known  passing
 
 	mostEvents atomic.Uint32 // that the input can have; any goroutine may end an event
 
-	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
+	mutants *probe.Mutants // nil unless the target has mutants, and no executor
 
 	// Of a target that has an executor, or is a harness of nodes:
 	nodes    run.Nodes
@@ -67,7 +67,7 @@ type runner struct {
 
 func newRunner(call func(*testing.T, []byte), e Engine, shared *wire.Shared) *runner {
 	return &runner{
-		call: call, executor: e.Executor, nodes: e.Nodes, shared: shared, counters: ijon.Counters(),
+		call: call, executor: e.Executor, nodes: e.Nodes, shared: shared, counters: probe.Counters(),
 		request: run.Request{Alive: shared.Beat, Update: shared.Update},
 	}
 }
@@ -141,7 +141,7 @@ func (r *runner) begin(input []byte) {
 	}
 	r.mostEvents.Store(uint32(mostEvents))
 	seed := seedOf(input)
-	ijon.Begin(seed)
+	probe.Begin(seed)
 	if r.executor == nil { // a cluster has the simulator
 		draw.Begin(seed)
 	}
@@ -199,11 +199,11 @@ func (r *runner) leave() {
 func (r *runner) settle(failed, skipped bool, output string) {
 	output = logged(output)
 	draw.End()
-	ijon.End()
+	probe.End()
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
-	oracle := ijon.Run{}.Oracle()
+	oracle := probe.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:
 		r.res.Ending = wire.Panic
@@ -225,14 +225,14 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	}
 	if oracle != "" {
 		r.res.Text = withRecovered(r.res.Text)
-		setViolated(&r.res, oracle, ijon.Run{}.State())
+		setViolated(&r.res, oracle, probe.Run{}.State())
 	}
 	r.noteUnchecked()
 }
 
 // noteUnchecked makes a run without a failure undecided if a check in this process has had to forget something.
 func (r *runner) noteUnchecked() {
-	why := ijon.Run{}.Unchecked()
+	why := probe.Run{}.Unchecked()
 	if why == "" || r.res.Ending != wire.OK {
 		return
 	}
@@ -244,7 +244,7 @@ func (r *runner) noteUnchecked() {
 
 // withRecovered adds the run's violated annotation to the text of a failure that does not mention it.
 func withRecovered(text string) string {
-	v := ijon.Run{}.Violation()
+	v := probe.Run{}.Violation()
 	if v == nil || strings.Contains(text, "ijon: violated: "+v.Oracle) {
 		return text
 	}
@@ -265,7 +265,7 @@ func violation(f *run.Failure) *wire.Outcome {
 // setViolated names an outcome after the oracle that its run has violated.
 func setViolated(o *wire.Outcome, oracle, state string) {
 	o.Ending, o.Check, o.State = wire.Violated, oracle, state
-	o.Key = ijon.ViolationKey(oracle, state)
+	o.Key = probe.ViolationKey(oracle, state)
 	o.Text = titleOf(o.Key) + o.Text
 }
 
@@ -285,15 +285,15 @@ type exit struct {
 // is zero.
 func seedOf(input []byte) uint64 {
 	size := len(input)
-	if l := ijon.Declared(); l.Record > 0 {
+	if l := probe.Declared(); l.Record > 0 {
 		size = l.Header
 		input = ordered.Head(input, size)
 	}
-	h := ijon.HashUint(ijon.Hash, uint64(size))
+	h := probe.HashUint(probe.Hash, uint64(size))
 	for ; size >= 0; size -= 8 {
 		var word [8]byte
 		input = input[copy(word[:], input):]
-		h = ijon.HashUint(h, binary.LittleEndian.Uint64(word[:]))
+		h = probe.HashUint(h, binary.LittleEndian.Uint64(word[:]))
 	}
 	return h
 }

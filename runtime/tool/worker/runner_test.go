@@ -5,7 +5,7 @@ package worker
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -54,8 +54,8 @@ func TestRunsShareAT(t *testing.T) {
 // TestAPaddedHeaderHasTheSameSeed compares the randomness of an input with that
 // of the same one as mutators see it.
 func TestAPaddedHeaderHasTheSameSeed(t *testing.T) {
-	defer ijon.Schedule(ijon.Declared())
-	ijon.Schedule(ijon.Layout{Header: 4, Record: 6})
+	defer probe.Schedule(probe.Declared())
+	probe.Schedule(probe.Layout{Header: 4, Record: 6})
 	if seedOf([]byte("ab")) != seedOf([]byte("ab\x00\x00")) || seedOf([]byte("abcd")) != seedOf([]byte("abcd123456")) {
 		t.Error("padding changes the seed")
 	}

@@ -6,10 +6,10 @@ import (
 	"os"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -30,7 +30,7 @@ type server struct {
 
 func newServer(r *runner, link *Link, cover *coverage) *server {
 	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
-	s := &server{link: link, run: r, cover: cover, declared: slices.ContainsFunc(ijon.Items(), declaresSituations)}
+	s := &server{link: link, run: r, cover: cover, declared: slices.ContainsFunc(probe.Items(), declaresSituations)}
 	s.knownFails = os.Getenv(wire.EnvKnownFails) != ""
 	if cover.shared != nil && r.executor == nil {
 		s.gains = newGains()
@@ -59,7 +59,7 @@ func (s *server) next() ([]byte, bool) {
 	}
 	s.timeline, s.run.request.Request = nil, request
 	s.rehearse(request.Input)
-	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
+	probe.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
 		s.timeline = narrate.Start()
 	} else {
@@ -76,7 +76,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
-	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.Hash(), s.timeline.Lines()
+	o.Events, o.Hash, o.Timeline = probe.Event(), s.feedback.Hash(), s.timeline.Lines()
 	o.Narrated = s.timeline.Records()
 	o.UsedClock = s.run.executor == nil && draw.UsedClock()
 	o.RecoveryHasAsked = s.run.nodes != nil && s.run.nodes.RecoveryHasAsked()
@@ -103,7 +103,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 func (s *server) err() error { return s.failed }
 
 // declaresSituations reports whether an item has bins that guide a search in place of pairs.
-func declaresSituations(i ijon.Item) bool {
-	isWanted := func(b ijon.Bin) bool { return b.Kind == ijon.Wanted }
+func declaresSituations(i probe.Item) bool {
+	isWanted := func(b probe.Bin) bool { return b.Kind == probe.Wanted }
 	return feedback.IsSituation(i.Kind) && !i.Observe && slices.ContainsFunc(i.Bins, isWanted)
 }

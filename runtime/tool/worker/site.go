@@ -17,6 +17,7 @@ const unknownSite = "somewhere"
 var ours = []string{
 	"runtime.", "testing.", "reflect.", "runtime/debug.",
 	"github.com/ijongo/ijongo/runtime.",
+	"github.com/ijongo/ijongo/runtime/tool/probe.",
 	"github.com/ijongo/ijongo/runtime/tool/worker.",
 	"github.com/ijongo/ijongo/runtime/sim.",
 	"github.com/ijongo/ijongo/runtime/nodes.",

@@ -5,9 +5,9 @@ package worker
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -26,7 +26,7 @@ const listedPerPause = 1000
 
 // pause returns the time between two reports that usually have d between them.
 func pause(d time.Duration) time.Duration {
-	return max(d, d*time.Duration(len(ijon.Annotations())+len(ijon.Items()))/listedPerPause)
+	return max(d, d*time.Duration(len(probe.Annotations())+len(probe.Items()))/listedPerPause)
 }
 
 // stats are the times of a worker's reports, and what the next ones are to say. Time decides when to
@@ -137,9 +137,9 @@ func (w *Worker) sendStats(report *wire.Stats) {
 
 func (w *Worker) report() *wire.Stats {
 	report := w.Counts
-	report.Muted, report.Skipped, report.Forgotten = w.Notes.MutedNames(), w.Notes.Skipped(), ijon.Run{}.Forgotten(nil)
+	report.Muted, report.Skipped, report.Forgotten = w.Notes.MutedNames(), w.Notes.Skipped(), probe.Run{}.Forgotten(nil)
 	report.Unstable = w.Notes.MostUnstable()
-	if (ijon.Run{}).CtxAmbiguous() {
+	if (probe.Run{}).CtxAmbiguous() {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
 	}
 	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic

@@ -3,12 +3,12 @@
 package worker
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -35,10 +35,10 @@ type Driver interface {
 // An Attempt is one run, as both the worker and its driver know it.
 type Attempt struct {
 	Input   []byte
-	Kind    string    // the kind of run, for the account
-	Drawn   bool      // the executor or the nodes draw the input during the run
-	Causes  []ijon.ID // the annotations for which the ancestors of the input were kept
-	Resumed int       // the units that the run leaves out, because it goes on from a state
+	Kind    string     // the kind of run, for the account
+	Drawn   bool       // the executor or the nodes draw the input during the run
+	Causes  []probe.ID // the annotations for which the ancestors of the input were kept
+	Resumed int        // the units that the run leaves out, because it goes on from a state
 
 	Imported bool // the input was read and not made
 	Checked  bool // a campaign has run the imported input twice
@@ -55,7 +55,7 @@ type Attempt struct {
 // the campaign.
 type Worker struct {
 	Config wire.Config
-	Layout ijon.Layout
+	Layout probe.Layout
 	link   *Link
 	run    *runner
 	driver Driver
@@ -88,8 +88,8 @@ type Worker struct {
 
 func newWorker(newDriver func(*Worker) (Driver, error), r *runner, config wire.Config, link *Link, cover *coverage) (w *Worker, err error) {
 	w = &Worker{
-		Config: config, Layout: ijon.Declared(), link: link, run: r, cover: cover,
-		stats: stats{memory: newGauge(config.MemLimit), runs: newRunCounter(ijon.Items())},
+		Config: config, Layout: probe.Declared(), link: link, run: r, cover: cover,
+		stats: stats{memory: newGauge(config.MemLimit), runs: newRunCounter(probe.Items())},
 		Notes: feedback.NewNotes(config.Goal), keys: map[string]bool{}, violated: map[string]int{},
 	}
 	if r.executor == nil {
@@ -212,7 +212,7 @@ func (w *Worker) count(a *Attempt) {
 		w.Feedback.At(units) // a harness that never calls Step: a cell needs the whole input
 	}
 	a.Units = min(units, w.Feedback.Units) - a.Resumed
-	a.Times = w.usual.add(ijon.Run{}.Work())
+	a.Times = w.usual.add(probe.Run{}.Work())
 	a.Costly = a.Times > 1 || w.run.outcome.Overrun != nil // a harness may set a lower limit
 	if a.Costly {
 		w.Counts.Costly++

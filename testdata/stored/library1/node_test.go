@@ -5,6 +5,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 var format = sim.Format{Kinds: []ijon.Kind{{Name: "reset"}}}
@@ -19,7 +20,7 @@ func (h *harness) Settle() *sim.Violation { return nil }
 func (h *harness) Play(e sim.Event) *sim.Violation {
 	h.node.Count()
 	h.node.Reset()
-	if h.node.Timeout == 0 && ijon.Rand()%4 == 0 {
+	if h.node.Timeout == 0 && probe.Rand()%4 == 0 {
 		return &sim.Violation{Oracle: "timeout", Detail: "the timeout is zero"}
 	}
 	return nil

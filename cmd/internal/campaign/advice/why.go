@@ -8,8 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -47,7 +47,7 @@ func (y *Yield) Reached() bool {
 
 // isCheck reports whether the annotation could have failed a run.
 func (y *Yield) isCheck() bool {
-	return y.Verb == string(ijon.VerbUnreachable) || y.Reached() && ijon.Verb(y.Verb).Asserts()
+	return y.Verb == string(probe.VerbUnreachable) || y.Reached() && probe.Verb(y.Verb).Asserts()
 }
 
 // Advice says what to do about an annotation.
@@ -65,12 +65,12 @@ const (
 )
 
 // Credit returns a report that gives a credit to each annotation for which an ancestor of an input was kept.
-func Credit(d *wire.Description, causes []ijon.ID, credit wire.Yield) *wire.Why {
+func Credit(d *wire.Description, causes []probe.ID, credit wire.Yield) *wire.Why {
 	w := new(wire.Why)
 	for _, id := range ordered.Distinct(causes) {
 		y := credit
-		switch k := int(id - ijon.FirstItem); {
-		case id == ijon.EdgesID:
+		switch k := int(id - probe.FirstItem); {
+		case id == probe.EdgesID:
 			y.Verb = "edges"
 		case k >= 0 && k < len(d.Items):
 			i := &d.Items[k]
@@ -114,7 +114,7 @@ func newWhy(sum *wire.Why) *Why {
 	counts.Add(&w, sum) // an annotation and the item of the same name are one
 	out := &Why{Cost: w.Cost, Finds: w.Finds}
 	for _, y := range w.Yields {
-		if strings.HasPrefix(y.Name, ijon.BlockProbe) { // it only counts, for the row of its block
+		if strings.HasPrefix(y.Name, probe.BlockProbe) { // it only counts, for the row of its block
 			continue
 		}
 		e := Yield{Yield: y, state: y.Name}
@@ -134,7 +134,7 @@ func newWhy(sum *wire.Why) *Why {
 }
 
 // nameStates gives the annotations their names in triggers.
-func (w *Why) nameStates(all []ijon.Annotation) {
+func (w *Why) nameStates(all []probe.Annotation) {
 	for _, a := range all {
 		if a.StateName() == a.Name {
 			continue
@@ -182,11 +182,11 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 	kept := y.Admitted + y.Known
 	costly := y.Share >= costlyShare && y.Runs >= costlyRuns && y.Gained == 0
 	switch {
-	case y.Verb == string(ijon.VerbBuggify):
+	case y.Verb == string(probe.VerbBuggify):
 		return unused, "it injects faults, and gives no feedback"
 	case y.isCheck():
 		return Keep, "it is a check"
-	case ijon.Verb(y.Verb).Asserts():
+	case probe.Verb(y.Verb).Asserts():
 		return unreached, "it was never visited"
 	case y.Observe:
 		return unused, "it only observes"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -37,15 +37,15 @@ func answerTo(isNever bool, found []Found, all ...runs) Answer {
 }
 
 func searchOf(isNever bool, found []Found, all ...runs) *Search {
-	item := ijon.Item{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
-		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: ijon.Info},
-		{Name: "2/2 start"}, {Name: "2/2 not on n", Kind: ijon.Info}, {Name: "2/2 not late", Kind: ijon.Info},
-		{Name: "2/2 ended by heal", Kind: ijon.Info}, {Name: "2/2 dropped", Kind: ijon.Info},
+	item := probe.Item{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []probe.Bin{
+		{Name: "1/2 crash"}, {Name: "1/2 dropped", Kind: probe.Info},
+		{Name: "2/2 start"}, {Name: "2/2 not on n", Kind: probe.Info}, {Name: "2/2 not late", Kind: probe.Info},
+		{Name: "2/2 ended by heal", Kind: probe.Info}, {Name: "2/2 dropped", Kind: probe.Info},
 	}}
 	if isNever {
-		item.Bins[complete].Kind = ijon.Never
+		item.Bins[complete].Kind = probe.Never
 	}
-	d := &wire.Description{Items: []ijon.Item{item}, Places: map[string][]ijon.ID{"s": {ijon.PlaceCrash, ijon.PlaceStart}}}
+	d := &wire.Description{Items: []probe.Item{item}, Places: map[string][]probe.ID{"s": {probe.PlaceCrash, probe.PlaceStart}}}
 	d.OfNodes = true
 	s := Search{
 		Description: d, Questions: funnel.Questions("s", d.Items, nil, d.Places), Found: found, Known: []string{"old"}, Code: new(Code),

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Code is the source of a program, with the edges that one search has taken. The nil Code knows nothing.
@@ -23,7 +23,7 @@ type Code struct {
 }
 
 // linesOf returns the positions of an annotation in the code.
-func (c *Code) linesOf(id ijon.ID, a *ijon.Annotation) []string {
+func (c *Code) linesOf(id probe.ID, a *probe.Annotation) []string {
 	if c == nil || int(id) >= len(c.Lines) {
 		return []string{a.Pos}
 	}

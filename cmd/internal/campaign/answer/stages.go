@@ -8,9 +8,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -64,14 +64,14 @@ func (s *Search) missed(q *funnel.Question, isReached bool) (list []Stage) {
 }
 
 // annotationOf returns the annotation of a property. Each property has one.
-func (s *Search) annotationOf(item *cover.Item) ijon.ID {
-	return ijon.ID(slices.IndexFunc(s.Description.Annotations, func(a ijon.Annotation) bool {
+func (s *Search) annotationOf(item *cover.Item) probe.ID {
+	return probe.ID(slices.IndexFunc(s.Description.Annotations, func(a probe.Annotation) bool {
 		return a.Key == item.Key && string(a.Verb) == item.Kind
 	}))
 }
 
 // explain says why no run has passed the stage with an index.
-func (s *Search) explain(stage *Stage, index int, place ijon.ID) {
+func (s *Search) explain(stage *Stage, index int, place probe.ID) {
 	switch {
 	case stage.NeverTrue() != "" && place < 0:
 		explainCondition(stage, "it came", index)
@@ -106,10 +106,10 @@ const neverRan = "its line never ran"
 const reorder = "check the order of the stages, or add one that leads from the previous stage to this"
 
 // explainLine is explain for an annotation that never came while an attempt waited for it.
-func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
+func (s *Search) explainLine(stage *Stage, index int, place probe.ID) {
 	a := &s.Description.Annotations[place]
 	var own cover.Stage // all its visits, if it has bins that count them
-	k := slices.IndexFunc(s.Description.Items, func(i ijon.Item) bool { return i.Key == a.Key && i.Kind == string(a.Verb) })
+	k := slices.IndexFunc(s.Description.Items, func(i probe.Item) bool { return i.Key == a.Key && i.Kind == string(a.Verb) })
 	if k >= 0 {
 		own = s.Item(k).Stages()[0]
 	}
@@ -143,7 +143,7 @@ func (s *Search) explainLine(stage *Stage, index int, place ijon.ID) {
 // explainGroup says why no bin of the goal is hit in the covergroup of an item.
 func (s *Search) explainGroup(member *cover.Item) Stage {
 	// The first item of a group counts all its samples, and the parts of its clause if.
-	first := s.Item(slices.IndexFunc(s.Description.Items, func(i ijon.Item) bool { return i.Group == member.Group && i.Package == member.Package }))
+	first := s.Item(slices.IndexFunc(s.Description.Items, func(i probe.Item) bool { return i.Group == member.Group && i.Package == member.Package }))
 	stage := Stage{Stage: first.Stages()[0], Pos: member.Pos}
 	stage.Text, stage.Passed = "covergroup "+member.Group, 0
 	switch {
@@ -173,17 +173,17 @@ var (
 	crashes    = eventSource{"crash", []string{"kill", "powercut", "stop", "wipe", "corrupt", "upgrade"}, "nodes.Crash", "cluster.Kill"}
 	partitions = eventSource{"partition", []string{"partition", "block"}, "nodes.Partition", "cluster.Cut"}
 
-	eventSources = map[ijon.ID]eventSource{
-		ijon.PlaceStart:     crashes,
-		ijon.PlaceCrash:     crashes,
-		ijon.PlacePowerCut:  {"power cut", []string{"powercut"}, "nodes.Crash", "cluster.Power"},
-		ijon.PlacePartition: partitions,
-		ijon.PlaceHeal:      partitions,
+	eventSources = map[probe.ID]eventSource{
+		probe.PlaceStart:     crashes,
+		probe.PlaceCrash:     crashes,
+		probe.PlacePowerCut:  {"power cut", []string{"powercut"}, "nodes.Crash", "cluster.Power"},
+		probe.PlacePartition: partitions,
+		probe.PlaceHeal:      partitions,
 	}
 )
 
 // explainEvent is explain for an event of the world that never came while an attempt waited for it.
-func (s *Search) explainEvent(place ijon.ID, index int) (cause, remedy string) {
+func (s *Search) explainEvent(place probe.ID, index int) (cause, remedy string) {
 	never, kind := "it never came"+cover.After(index), engine.Of(s.Description)
 	source, isFault := eventSources[place]
 	switch {
@@ -216,7 +216,7 @@ func (s *Search) explainEvent(place ijon.ID, index int) (cause, remedy string) {
 }
 
 // explainRequest is explainEvent for a request or an answer.
-func (s *Search) explainRequest(place ijon.ID, never string) (cause, remedy string) {
+func (s *Search) explainRequest(place probe.ID, never string) (cause, remedy string) {
 	if s.Account.Nodes == nil { // the workloads of a cluster have their own counts
 		return never, "give the harness an operation or a workload that succeeds then; the account lists them"
 	}
@@ -227,7 +227,7 @@ func (s *Search) explainRequest(place ijon.ID, never string) (cause, remedy stri
 	switch {
 	case called == 0:
 		return never + ", because no operation was called", "declare one with c.Op"
-	case place == ijon.PlaceAnswer && answered == 0:
+	case place == probe.PlaceAnswer && answered == 0:
 		return never + ", because no request was answered", "let the nodes call env.Answer"
 	}
 	return fmt.Sprintf("%s, although the search has made %s", never, plural.Of(called, "request")), "raise nodes.AtMost of the operation, or " + reorder

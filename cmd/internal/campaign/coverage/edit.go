@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -35,7 +35,7 @@ func withAnnotations(p fingerprint.Program, d *wire.Description, functions outli
 	}
 	for _, a := range d.Annotations {
 		addState(a.StateName(), a.Expr, a.Pos)
-		if a.Verb == ijon.VerbEventually {
+		if a.Verb == probe.VerbEventually {
 			addState(a.AntecedentName(), a.Expr, a.Pos)
 		}
 	}
@@ -44,7 +44,7 @@ func withAnnotations(p fingerprint.Program, d *wire.Description, functions outli
 		if item.Group != "" {
 			addState(item.Title(), item.Expr, item.Pos)
 		}
-		if ijon.HasNever(item.Bins) {
+		if probe.HasNever(item.Bins) {
 			checks = append(checks, fmt.Sprintln(item.Kind, item.Name, item.Expr))
 		}
 	}

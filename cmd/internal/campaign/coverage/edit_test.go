@@ -17,7 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -70,8 +70,8 @@ func fingerprintOf(t *testing.T, archive string) (*fingerprint.Program, outline.
 		functions = append(functions, &outline.Function{Name: "example.com/kv.(*store).put", Sites: []string{"s.mu.Unlock()"}})
 	}
 	d := &wire.Description{
-		Annotations: []ijon.Annotation{{Name: "role", Expr: words[1], Pos: "kv.go:1:1"}},
-		Items:       []ijon.Item{{Expr: words[2], Bins: []ijon.Bin{{Kind: ijon.Never}}}},
+		Annotations: []probe.Annotation{{Name: "role", Expr: words[1], Pos: "kv.go:1:1"}},
+		Items:       []probe.Item{{Expr: words[2], Bins: []probe.Bin{{Kind: probe.Never}}}},
 	}
 	return withAnnotations(*p, d, functions), functions
 }

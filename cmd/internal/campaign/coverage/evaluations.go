@@ -5,8 +5,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Evaluations returns which checks this search has evaluated. Hits of earlier searches do not count, since their code
@@ -61,10 +61,10 @@ func isEvaluated(item *cover.Item) bool {
 // mustEvaluate reports whether an item is a check that holds only as far as it is evaluated. That leaves out
 // unreachable, and the assertions that a program has for another tool, since the user has not declared those.
 func (v *Coverage) mustEvaluate(item *cover.Item) bool {
-	if item.Rare || !ijon.HasNever(item.Bins) || item.Kind == string(ijon.VerbUnreachable) {
+	if item.Rare || !probe.HasNever(item.Bins) || item.Kind == string(probe.VerbUnreachable) {
 		return false
 	}
-	return !slices.ContainsFunc(v.desc.Annotations, func(a ijon.Annotation) bool {
-		return a.Key == item.Key && a.From == ijon.FromAntithesis
+	return !slices.ContainsFunc(v.desc.Annotations, func(a probe.Annotation) bool {
+		return a.Key == item.Key && a.From == probe.FromAntithesis
 	})
 }

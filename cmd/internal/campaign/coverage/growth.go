@@ -6,7 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -74,7 +74,7 @@ func (v *Coverage) newBins(bins []uint32, run uint64) (news []string) {
 		v.growth.bins[n] = run
 		known := v.past.bins[n] > 0
 		item := v.owners[n]
-		if !known && v.bins[n].Kind == ijon.Wanted && v.aimsAt(item.Goal) {
+		if !known && v.bins[n].Kind == probe.Wanted && v.aimsAt(item.Goal) {
 			news = append(news, item.Kind+" "+item.FullLabel(v.bins[n]))
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -23,11 +23,11 @@ type Watcher struct {
 type Ending struct {
 	Runs       uint64
 	CPU        time.Duration
-	Stopped    bool      // because the context has ended
-	Unfinished bool      // it was stopped during a run
-	Stalled    bool      // that run had stopped making progress, and there is no timeout to judge it by
-	Causes     []ijon.ID // the annotations that have led to its last run
-	Err        error     // why its messages or its last input cannot be read
+	Stopped    bool       // because the context has ended
+	Unfinished bool       // it was stopped during a run
+	Stalled    bool       // that run had stopped making progress, and there is no timeout to judge it by
+	Causes     []probe.ID // the annotations that have led to its last run
+	Err        error      // why its messages or its last input cannot be read
 
 	State  *os.ProcessState
 	Output string

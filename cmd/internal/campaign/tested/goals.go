@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Goal says how far the campaigns in a directory are with the bins of one goal.
@@ -49,7 +49,7 @@ func Goals(p *cover.Profile, late map[*cover.Bin]bool) (goals []Goal) {
 
 func (g *Goal) addGains(i *cover.Item, total time.Duration, late map[*cover.Bin]bool) {
 	for k, b := range i.Bins {
-		if b.Kind != ijon.Wanted || b.Hits == 0 {
+		if b.Kind != probe.Wanted || b.Hits == 0 {
 			continue
 		}
 		g.Idle = min(g.Idle, max(0, total-b.When))
@@ -71,7 +71,7 @@ func nearestHoles(items []*cover.Item) (names, labels []string) {
 	for _, i := range items {
 		neighbors := hitNeighbors(i)
 		for _, b := range i.Bins {
-			if b.Kind == ijon.Wanted && i.Hole(&b) {
+			if b.Kind == probe.Wanted && i.Hole(&b) {
 				holes = append(holes, hole{i, &b, neighbors[fmt.Sprint(b.At)]})
 			}
 		}

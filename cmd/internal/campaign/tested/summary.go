@@ -7,8 +7,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -70,8 +70,8 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 	t.Missed, t.Largest = len(t.Largest), ordered.Head(t.Largest, mostMissed)
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
-		if !ijon.Verb(i.Kind).Asserts() {
-			if (inProcess || i.IsSuspicion()) && ijon.HasNever(i.Bins) {
+		if !probe.Verb(i.Kind).Asserts() {
+			if (inProcess || i.IsSuspicion()) && probe.HasNever(i.Bins) {
 				t.Assertions++
 			}
 			continue
@@ -80,8 +80,8 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 			t.Vacuous = append(t.Vacuous, i.Title())
 		}
 	}
-	t.Annotated = t.Annotated || slices.ContainsFunc(d.Annotations, func(a ijon.Annotation) bool {
-		return a.Pos != "" && !a.Observe && a.From != ijon.FromSuggest
+	t.Annotated = t.Annotated || slices.ContainsFunc(d.Annotations, func(a probe.Annotation) bool {
+		return a.Pos != "" && !a.Observe && a.From != probe.FromSuggest
 	})
 	return t
 }
@@ -94,11 +94,11 @@ func (t *Summary) AddAnnotations(p *cover.Profile, d *wire.Description, goal str
 	}
 	isShown := func(own string) bool { return goal == "" || isAdded(goal) || own == goal }
 	t.Readings = ordered.Filter(p.Readings, func(r wire.Reading) bool { return isShown(r.Goal) })
-	t.Items = itemReports(ordered.Filter(p.Items, func(i *cover.Item) bool { return isShown(i.Goal) || ijon.HasNever(i.Bins) }))
+	t.Items = itemReports(ordered.Filter(p.Items, func(i *cover.Item) bool { return isShown(i.Goal) || probe.HasNever(i.Bins) }))
 }
 
 // isAdded reports whether ijongo adds the annotations of a goal, to aim the search.
-func isAdded(goal string) bool { return goal == ijon.ChangeGoal || goal == ijon.MutantGoal }
+func isAdded(goal string) bool { return goal == probe.ChangeGoal || goal == probe.MutantGoal }
 
 // itemReports sums up the items that the user has written. It leaves out suspicions, which get answers.
 func itemReports(items []*cover.Item) (list []table.ItemReport) {

@@ -14,9 +14,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -44,7 +44,7 @@ func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
 // annotated reports whether an oracle is an annotation, which only the instrumented
 // copy has, and not a check of the harness.
 func annotated(oracle string, d *wire.Description) bool {
-	return slices.ContainsFunc(d.Items, func(i ijon.Item) bool {
+	return slices.ContainsFunc(d.Items, func(i probe.Item) bool {
 		return i.Pos != "" && (oracle == i.Kind+" "+i.Name || i.IsSuspicion() && oracle == "never "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": "))
 	})
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -24,7 +24,7 @@ type Suspect struct {
 	Pending   bool            // the run does not come from this search; its key says why it is here
 	Keep      bool            // its file stays in suspects/ if the input does no harm
 	Outage    string          // the outage that may explain the run, unless a known scenario does
-	Causes    []ijon.ID       // the annotations that have led to a run that died; other runs are credited by their process
+	Causes    []probe.ID      // the annotations that have led to a run that died; other runs are credited by their process
 	Stop      chan<- bool     // the answer for a worker that waits, or nil
 	Record    *folder.Failure // the failure that an earlier campaign has left unconfirmed, or nil
 	Stored    *folder.Failure // an earlier failure that is to run first; the outcome then has only its key and a new input

@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -103,11 +103,11 @@ func (x *index) check() error {
 const lastStage = "last stage"
 
 // binName names the bin at an index as the step of a scenario does. A stage has no wording in its name.
-func binName(item *ijon.Item, bin int) string {
+func binName(item *probe.Item, bin int) string {
 	name := item.Bins[bin].Name
 	if item.IsSuspicion() {
 		all := item.Stages()
-		if i := slices.IndexFunc(all, func(s ijon.StageBins) bool { return s.Passed == bin }); i == len(all)-1 {
+		if i := slices.IndexFunc(all, func(s probe.StageBins) bool { return s.Passed == bin }); i == len(all)-1 {
 			name = lastStage
 		} else if i >= 0 {
 			name = fmt.Sprint("stage ", i+1)
@@ -117,7 +117,7 @@ func binName(item *ijon.Item, bin int) string {
 }
 
 // stageNames returns the names of the bins that count the passages of a suspicion's stages.
-func stageNames(item *ijon.Item) (names []string) {
+func stageNames(item *probe.Item) (names []string) {
 	for _, stage := range item.Stages() {
 		names = append(names, binName(item, stage.Passed))
 	}
@@ -141,7 +141,7 @@ func labelsOf(d *wire.Description) map[string]string {
 	labels := map[string]string{}
 	for _, item := range cover.Items(d.Items) {
 		for k, bin := range item.Bins {
-			labels[binName((*ijon.Item)(item), k)] = item.FullLabel(&bin)
+			labels[binName((*probe.Item)(item), k)] = item.FullLabel(&bin)
 		}
 	}
 	return labels

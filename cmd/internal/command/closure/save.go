@@ -21,9 +21,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -62,7 +62,7 @@ type saver struct {
 	runner *process.Runner
 	bins   binList
 
-	suspicions []*ijon.Item    // of the goal
+	suspicions []*probe.Item   // of the goal
 	wanted     []string        // the bins of the goal
 	missing    map[string]bool // those that were hit or saved before, and that no candidate hits
 	candidates []*candidate
@@ -111,8 +111,8 @@ func (s *saver) want(goal string) error {
 		}
 		for k, bin := range item.Bins {
 			name := binName(&item, k)
-			isEarlyStage := item.IsSuspicion() && !ijon.HasNever(item.Bins) && !strings.HasSuffix(name, lastStage)
-			if bin.Kind == ijon.Wanted && item.Goal != "" && !isEarlyStage {
+			isEarlyStage := item.IsSuspicion() && !probe.HasNever(item.Bins) && !strings.HasSuffix(name, lastStage)
+			if bin.Kind == probe.Wanted && item.Goal != "" && !isEarlyStage {
 				of[item.Goal] = append(of[item.Goal], name)
 			}
 		}
@@ -134,7 +134,7 @@ func (s *saver) wantFurthest() {
 	for _, item := range s.suspicions {
 		names := stageNames(item)
 		for i := 1; i < len(names); i++ {
-			if slices.ContainsFunc(s.candidates, func(c *candidate) bool { return c.hit[names[i]] }) && ijon.HasNever(item.Bins) {
+			if slices.ContainsFunc(s.candidates, func(c *candidate) bool { return c.hit[names[i]] }) && probe.HasNever(item.Bins) {
 				s.wanted = slices.DeleteFunc(s.wanted, func(bin string) bool { return bin == names[i-1] })
 			}
 		}
@@ -178,7 +178,7 @@ func (s *saver) firstInputs() (files []string, err error) {
 		}
 		for _, item := range p.Items {
 			for k, bin := range item.Bins {
-				if bin.Hits > 0 && s.expect(binName((*ijon.Item)(item), k)) && bin.First != "" {
+				if bin.Hits > 0 && s.expect(binName((*probe.Item)(item), k)) && bin.First != "" {
 					files = append(files, filepath.Join(home, cover.InputsDir, filepath.Base(bin.First)))
 				}
 			}

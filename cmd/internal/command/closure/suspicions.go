@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/stages"
-	"github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -46,7 +46,7 @@ func (c *checker) follow(h repro.Harness, x *index, files []*judge.Scenario) {
 
 // judge decides about a saved stage after the runs of the scenarios.
 func (c *checker) judge(ctx context.Context, s *followed) error {
-	never := ijon.HasNever(s.Bins)
+	never := probe.HasNever(s.Bins)
 	if len(c.Failures) == 0 && !c.kind.Costly && (never || !c.hit[s.bin]) {
 		if err := c.search(ctx, s); err != nil {
 			return err

@@ -5,7 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/rewrite"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An Aim is the code at which -changed and -aim direct a search.
@@ -19,11 +19,11 @@ func aimOf(s folder.Setting, m *rewrite.Manifest) Aim {
 	aim := Aim{Wanted: s.Changed != "" || len(s.Aims) > 0}
 	blocks := map[string]bool{}
 	for _, a := range m.Annotations {
-		if aim.Wanted && a.Goal == ijon.ChangeGoal {
+		if aim.Wanted && a.Goal == probe.ChangeGoal {
 			aim.Annotations = append(aim.Annotations, string(a.Verb)+" "+a.Name)
 		}
 		if a.IsProbe() {
-			blocks[strings.TrimSuffix(a.Name, ijon.BlockBegins)] = true
+			blocks[strings.TrimSuffix(a.Name, probe.BlockBegins)] = true
 		}
 	}
 	aim.Blocks = len(blocks)

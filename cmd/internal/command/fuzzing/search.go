@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -135,7 +135,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	}
 	aim := aimOf(t.Info.Setting, bin.Manifest)
 	if c.Goal == "" && aim.Blocks > 0 {
-		c.Goal = ijon.ChangeGoal
+		c.Goal = probe.ChangeGoal
 	}
 	s.opened = &Campaign{t, bin, aim, c}
 	return s.opened, nil

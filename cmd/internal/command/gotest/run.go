@@ -26,6 +26,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Config says what to test.
@@ -148,7 +149,7 @@ func (r *runner) instrument(ctx context.Context) (_ *build.TestCopy, err error) 
 	}
 	m := copied.Manifest
 	r.Warn(m)
-	if r.Buggify != 0 && slices.ContainsFunc(m.Annotations, func(a rewrite.Annotation) bool { return a.Verb == ijon.VerbBuggify }) {
+	if r.Buggify != 0 && slices.ContainsFunc(m.Annotations, func(a rewrite.Annotation) bool { return a.Verb == probe.VerbBuggify }) {
 		r.Logf("buggify with seed %d (-buggify N takes another, 0 none)", r.Buggify)
 	}
 	return copied, nil
@@ -217,7 +218,7 @@ func (r *runner) test(ctx context.Context, copied *build.TestCopy) (code int, er
 		env = env.WithFlags(overlay...)
 	}
 	cmd := module.Command(env.Context(ctx), dir, append(args, r.Rest...)...)
-	cmd.Env = append(cmd.Env, "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
+	cmd.Env = append(cmd.Env, "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", probe.EnvBuggify, r.Buggify))
 	cmd.Stdout, cmd.Stderr = r.Stdout, r.Stderr
 	// An interrupt ends the tests along with the go command.
 	cmd.SysProcAttr = posix.OwnGroup()

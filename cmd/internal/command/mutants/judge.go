@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -207,11 +207,11 @@ func (t *trial) aim(ctx context.Context, runs []reach) error {
 		c.Inputs = append(c.Inputs, t.upToMutant(r))
 	}
 	if engine.Of(t.desc).Servers {
-		c.Goal = ijon.MutantGoal
+		c.Goal = probe.MutantGoal
 	}
 	var failure *wire.Outcome
 	c.Received = func(m wire.Message) {
-		if since := m.Spent.Since; since != nil && since.Reached[ijon.MutantState] > 0 {
+		if since := m.Spent.Since; since != nil && since.Reached[probe.MutantState] > 0 {
 			t.Fate = NotNoticed
 		}
 		if failure == nil && m.Failure != nil { // try confirms it with fewer runs than the campaign would
@@ -237,9 +237,9 @@ func (t *trial) upToMutant(r reach) []byte {
 	}
 	// The last trigger does not come either if only the final checks reach the mutant.
 	s := cmp.Or(t.impatient(r.Input).Scenario, &scenario.Scenario{Timeout: triggerTimeout})
-	state := scenario.State{Name: ijon.MutantPlace}
+	state := scenario.State{Name: probe.MutantPlace}
 	if r.Differs {
-		state.Name = ijon.MutantState
+		state.Name = probe.MutantState
 	}
 	s.Steps = append(ordered.Head(s.Steps, r.Step), scenario.Step{When: &scenario.Trigger{State: state, Nth: 1}})
 	s.Watch = true // so that the search goes on from it, and does not run it first

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Runtime is the runtime module of this command.
@@ -75,7 +76,7 @@ func requireRuntime(ctx context.Context, dir string, r Runtime, source string) e
 // checkout returns the directory from which the runtime in this command was compiled, or ""
 // if that is gone or was trimmed.
 func checkout() string {
-	f := runtime.FuncForPC(reflect.ValueOf(ijon.Declare).Pointer())
+	f := runtime.FuncForPC(reflect.ValueOf(probe.Declare).Pointer())
 	file, _ := f.FileLine(f.Entry())
 	dir := filepath.Dir(file)
 	if !module.IsRoot(dir) || !filepath.IsAbs(dir) {

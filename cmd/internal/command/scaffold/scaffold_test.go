@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -70,7 +70,7 @@ func TestStatements(t *testing.T) {
 
 // TestSchedules: a kind of fault that the harness leaves out is not used.
 func TestSchedules(t *testing.T) {
-	l := wire.Layout{Header: 3, Record: 2, Kinds: []ijon.Kind{{Name: "wait"}, {Name: "kill", Weight: -1}, {Name: "cut", Weight: 2}}}
+	l := wire.Layout{Header: 3, Record: 2, Kinds: []probe.Kind{{Name: "wait"}, {Name: "kill", Weight: -1}, {Name: "cut", Weight: 2}}}
 	var uses [3]int
 	for _, input := range Schedules(l) {
 		for record := range slices.Chunk(input[l.Header:], l.Record) {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/rewrite"
-	ijon "github.com/ijongo/ijongo/runtime"
 	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
@@ -82,11 +82,11 @@ func (j Judge) hasCheck(ctx context.Context, s *scenario.Scenario, declared []st
 }
 
 // annotatedChecks returns the names under which the annotations can be violated.
-func annotatedChecks(items []ijon.Item) (names []string) {
+func annotatedChecks(items []probe.Item) (names []string) {
 	for _, item := range items {
 		for _, bin := range item.Bins {
 			switch {
-			case bin.Kind != ijon.Never:
+			case bin.Kind != probe.Never:
 			case item.IsSuspicion():
 				names = append(names, "never "+item.Name)
 			case slices.Contains([]string{"point", "cross", "trans", "seq"}, item.Kind):

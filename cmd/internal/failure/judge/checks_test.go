@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -16,10 +16,10 @@ func checkedJudge() Judge {
 	declared := []string{"no loss", wire.ExitCheck, wire.ForbiddenCheck + ", torn"}
 	m := &model{bytes: func([]byte) wire.Outcome { return wire.Outcome{Played: &wire.Played{Checks: declared}} }}
 	j := m.judge()
-	j.Items = []ijon.Item{
-		{Kind: "always", Name: "termsRise", Bins: []ijon.Bin{{Kind: ijon.Never}}},
-		{Kind: "cover", Name: "durable", Bins: []ijon.Bin{{}}},
-		{Kind: "point", Group: "g", Name: "role", Bins: []ijon.Bin{{Name: "odd", Kind: ijon.Never}, {Name: "even"}}},
+	j.Items = []probe.Item{
+		{Kind: "always", Name: "termsRise", Bins: []probe.Bin{{Kind: probe.Never}}},
+		{Kind: "cover", Name: "durable", Bins: []probe.Bin{{}}},
+		{Kind: "point", Group: "g", Name: "role", Bins: []probe.Bin{{Name: "odd", Kind: probe.Never}, {Name: "even"}}},
 	}
 	j.Code = &Code{Checks: []string{"key .* is kept"}}
 	j.Code.HasMessage = func(_ context.Context, phrase string) (bool, error) {
@@ -85,7 +85,7 @@ func TestHunchNeedsNoCheck(t *testing.T) {
 
 func TestFailureInOtherWords(t *testing.T) {
 	violation := func(check, state string) wire.Outcome {
-		return wire.Outcome{Ending: wire.Violated, Check: check, Key: ijon.ViolationKey(check, state), Facts: &wire.Facts{Forbidden: state[:1]}}
+		return wire.Outcome{Ending: wire.Violated, Check: check, Key: probe.ViolationKey(check, state), Facts: &wire.Facts{Forbidden: state[:1]}}
 	}
 	for _, test := range []struct {
 		before, now wire.Outcome

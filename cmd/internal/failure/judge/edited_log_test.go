@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has a replicated log with some bugs. The words of a variable stand for edits of its source.
@@ -26,7 +26,7 @@ func renamed(name string) string {
 	return name
 }
 
-var phase = ijon.Declare(ijon.VerbSet, "phase")
+var phase = probe.Declare(probe.VerbSet, "phase")
 
 // logBugs has the steps that the search may take for each bug.
 var logBugs = map[string]string{
@@ -59,10 +59,10 @@ func FuzzEditedLog(f *testing.F) {
 		leader := -1
 		c.Start = func(env *nodes.Env[message]) *replica {
 			if edited("draw") {
-				ijon.Rand()
+				probe.Rand()
 			}
 			if leader < 0 {
-				leader = int(ijon.Rand() % 3)
+				leader = int(probe.Rand() % 3)
 			}
 			r := &replica{Env: env, bug: bug, leader: leader, wal: nodes.Open[uint64](env, renamed("wal"))}
 			r.start()
@@ -111,15 +111,15 @@ func (r *replica) lead(timeout time.Duration) {
 		return
 	}
 	if edited("visit") {
-		ijon.Set(phase, moving)
+		probe.Set(phase, moving)
 	}
 	r.Every(timeout+time.Microsecond, func() { // only a trigger comes between two milliseconds
 		if r.moving = r.has("writesInMove"); r.moving { // the fix removes the state
-			ijon.Set(phase, moving)
+			probe.Set(phase, moving)
 		}
 		r.After(time.Nanosecond, func() {
 			r.moving = false
-			ijon.Set(phase, serving)
+			probe.Set(phase, serving)
 		})
 	})
 }

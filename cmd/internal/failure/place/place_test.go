@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/outline"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -54,9 +54,9 @@ func surveyOf(t *testing.T, steps, code string) *Survey {
 		case "acts":
 			record(wire.Acted, "", "")
 		case "cover":
-			d.Annotations = append(d.Annotations, ijon.Annotation{Verb: ijon.VerbCover, Name: text, Pos: f.File + ":2:1"})
+			d.Annotations = append(d.Annotations, probe.Annotation{Verb: probe.VerbCover, Name: text, Pos: f.File + ":2:1"})
 		case "guess":
-			d.Items = append(d.Items, ijon.Item{Name: words[0], Pos: wire.GuessedFile})
+			d.Items = append(d.Items, probe.Item{Name: words[0], Pos: wire.GuessedFile})
 			fallthrough
 		case "state":
 			record(wire.Changed, words[0], words[1])
@@ -160,7 +160,7 @@ func TestUnlocks(t *testing.T) {
 }
 
 func TestLostStages(t *testing.T) {
-	suspicion := ijon.Item{Kind: "seq", Name: "twice", Bins: []ijon.Bin{{Name: "1/3 a"}, {Name: "2/3 b"}, {Name: "3/3 c"}}}
+	suspicion := probe.Item{Kind: "seq", Name: "twice", Bins: []probe.Bin{{Name: "1/3 a"}, {Name: "2/3 b"}, {Name: "3/3 c"}}}
 	for _, test := range []struct {
 		trigger, code string
 		isFixed       bool

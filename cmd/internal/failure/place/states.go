@@ -9,9 +9,9 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/internal/base/revision"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -20,7 +20,7 @@ import (
 // followState finds replacements for a trigger that names an annotation, such as "when role = Leader".
 func (v *Survey) followState() clusters.Fate {
 	state := v.trigger.Name
-	if function, ok := strings.CutPrefix(state, ijon.FuncPrefix); ok {
+	if function, ok := strings.CutPrefix(state, probe.FuncPrefix); ok {
 		return v.followSite(nameOf(function), "")
 	}
 	if v.isViolation() {
@@ -69,7 +69,7 @@ func (v *Survey) awaits(state string) bool {
 // isViolation reports whether the visit that the trigger waits for is the failure that the scenario expects.
 func (v *Survey) isViolation() bool {
 	check, _, _ := strings.Cut(v.scenario.Expect, ", ")
-	return check == string(ijon.VerbUnreachable)+" "+v.trigger.Name
+	return check == string(probe.VerbUnreachable)+" "+v.trigger.Name
 }
 
 // isLostStage reports whether the trigger is a stage such as "votesTwice/3", which a fix may have made impossible. The
@@ -77,7 +77,7 @@ func (v *Survey) isViolation() bool {
 func (v *Survey) isLostStage() bool {
 	name, number, _ := strings.Cut(v.trigger.Name, "/")
 	awaited, err := strconv.Atoi(number)
-	i := slices.IndexFunc(v.harness.Items, func(item ijon.Item) bool { return item.IsSuspicion() && item.Name == name })
+	i := slices.IndexFunc(v.harness.Items, func(item probe.Item) bool { return item.IsSuspicion() && item.Name == name })
 	if err != nil || i < 0 {
 		return false
 	}
@@ -93,8 +93,8 @@ func (v *Survey) isLostStage() bool {
 }
 
 // followUnvisited follows an annotation that the program has, and that the run has not visited.
-func (v *Survey) followUnvisited(a ijon.Annotation) clusters.Fate {
-	if a.Verb == ijon.VerbUnreachable {
+func (v *Survey) followUnvisited(a probe.Annotation) clusters.Fate {
+	if a.Verb == probe.VerbUnreachable {
 		return violationIsGone()
 	}
 	source := v.program.At(a.Pos)
@@ -118,7 +118,7 @@ func (v *Survey) followUnvisited(a ijon.Annotation) clusters.Fate {
 }
 
 // precedesCall reports whether f has a call on the line of an annotation, or on the next line.
-func precedesCall(f *outline.Function, a ijon.Annotation) bool {
+func precedesCall(f *outline.Function, a probe.Annotation) bool {
 	line := f.LineOf(a.Pos)
 	return slices.ContainsFunc(f.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
 }
@@ -128,7 +128,7 @@ func precedesCall(f *outline.Function, a ijon.Annotation) bool {
 // A user who renames an annotation has to correct its scenarios.
 func (v *Survey) followRenamed() clusters.Fate {
 	visits := ordered.Filter(v.visited.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
-	stillExists := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.awaits(i.Title()) })
+	stillExists := slices.ContainsFunc(v.harness.Items, func(i probe.Item) bool { return v.awaits(i.Title()) })
 	if stillExists { // as an item of a coverage table, so it was not renamed
 		return cannotPass(v.atStates(visits))
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -90,7 +90,7 @@ func (h Harness) leaveOut(in Input, i int) []byte {
 	}
 	rest := slices.Clone(in.Data)
 	at := h.Header + i*h.Record
-	if kind := slices.IndexFunc(h.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {
+	if kind := slices.IndexFunc(h.Kinds, func(k probe.Kind) bool { return k.Idle }); kind >= 0 {
 		rest[at] = byte(kind)
 		return rest
 	}

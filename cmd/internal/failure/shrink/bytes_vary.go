@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A schedule is a byte input that consists of a header and events of one size. Removing its events gets stuck where
@@ -21,8 +21,8 @@ const (
 
 // canVary reports whether the inputs are schedules that get shorter as they shrink. If there is an idle kind of event,
 // shrinking replaces events by that kind instead.
-func canVary(l ijon.Layout) bool {
-	return l.Record > 1 && !slices.ContainsFunc(l.Kinds, func(k ijon.Kind) bool { return k.Idle })
+func canVary(l probe.Layout) bool {
+	return l.Record > 1 && !slices.ContainsFunc(l.Kinds, func(k probe.Kind) bool { return k.Idle })
 }
 
 // varyEvents changes a schedule at random, goes on from each variant that fails, and keeps each shorter variant.
@@ -55,7 +55,7 @@ func (l *loop) varyEvents() {
 }
 
 // variant returns a copy of a schedule with a few random changes, none of which makes it longer.
-func variant(r *rand.Rand, input []byte, l ijon.Layout) []byte {
+func variant(r *rand.Rand, input []byte, l probe.Layout) []byte {
 	input = bytes.Clone(input)
 	header := input[:l.Header]
 	events := slices.Collect(slices.Chunk(input[l.Header:], l.Record))

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -29,7 +29,7 @@ func (ticker) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ er
 // None of 20 single ticks can be removed, but other arguments or another kind need fewer events.
 func TestShrinkingVariesEvents(t *testing.T) {
 	for weight, want := range map[int]int{-1: 5, 1: 1} {
-		d := &wire.Description{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}, {Name: "jump", Weight: weight}}}
+		d := &wire.Description{Record: 2, Kinds: []probe.Kind{{Name: "tick"}, {Name: "jump", Weight: weight}}}
 		l := lab.New(t.Context(), ticker{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
 		got, err := Bytes(t.Context(), repro.Harness{Runner: ticker{}, Description: d}, l, bytes.Repeat([]byte{0, 0}, 20), Goal{})
 		if err != nil || len(got.Data) != 2*want {

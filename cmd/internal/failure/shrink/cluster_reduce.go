@@ -17,13 +17,13 @@ import (
 
 // A reducer finds the steps of a long failing run that the failure needs, from the last to the first.
 //
-// Any change makes the rest of a run different, and a lucky race is then lost. So a probe keeps a prefix of
+// Any change makes the rest of a run different, and a lucky race is then lost. So an attempt keeps a prefix of
 // the run as it was, which costs nothing with snapshots, and continues with the steps that are known to be
-// needed. Bisection finds the shortest prefix with which a probe fails. The last step of that prefix is
+// needed. Bisection finds the shortest prefix with which an attempt fails. The last step of that prefix is
 // needed too, and is tried on a new cluster, at the states at which it happened.
 //
-// A probe that passes proves little, so the bisection is Bayesian: each length of the prefix has a
-// weight, which such a probe only lowers.
+// An attempt that passes proves little, so the bisection is Bayesian: each length of the prefix has a
+// weight, which such an attempt only lowers.
 type reducer struct {
 	*clusterShrinker
 	origin witness    // the failing run
@@ -32,7 +32,7 @@ type reducer struct {
 	end         int             // how many of the run's first steps are still in question
 	needed      []scenario.Step // the steps that are known to be needed after those
 	endsEarly   bool            // the failure comes before the last needed step, so probes end there
-	probeChance float64         // the chance that a probe fails if it has all needed steps
+	probeChance float64         // the chance that a attempt fails if it has all needed steps
 	probes      int
 }
 
@@ -41,7 +41,7 @@ const (
 	mostReducers = 3   // the most reducers in a row; each starts from the result of the one before
 	fewSteps     = 6   // a scenario this short is not worth another reducer
 	fewPrefix    = 2   // in such a scenario, a prefix this short is not worth a bisection
-	calibrations = 2   // runs that measure the chance of a probe
+	calibrations = 2   // runs that measure the chance of a attempt
 	sure         = 0.7 // the share of the weights at which a bisection ends
 
 	direct = 50 * time.Millisecond // a failure within this time is the direct result of an event
@@ -119,7 +119,7 @@ func (r *reducer) last() int {
 	case hits == 0 && r.isRace():
 		r.lab.Doing = "delaying the states before the failure"
 		for _, w := range r.delayWays() {
-			r.runProbes(probe{0, w}, probe{0, w})
+			r.runProbes(attempt{0, w}, attempt{0, w})
 			if w.hits > 0 {
 				return -1
 			}
@@ -166,8 +166,8 @@ func (w *way) promise(n int) float64 {
 	return (0.4 + 3*float64(w.hits)) / float64(1+w.tries) / length.Seconds()
 }
 
-// A probe is the first n steps of the run, continued in some way.
-type probe struct {
+// An attempt is the first n steps of the run, continued in some way.
+type attempt struct {
 	n   int
 	way *way
 }
@@ -175,11 +175,11 @@ type probe struct {
 // bisect returns the length of the shortest prefix that fails when it is continued in one of some ways.
 func (r *reducer) bisect(ways []*way) int {
 	weights := r.weights()
-	var wave []probe
+	var wave []attempt
 	best := slices.MaxFunc(ways, ordered.By(func(a *way) float64 { return a.promise(0) }))
 	for _, w := range ways { // each way is first tried on a new cluster, unless it takes much longer
 		if w.tries == 0 && 2*w.promise(0) >= best.promise(0) {
-			wave = append(wave, probe{0, w})
+			wave = append(wave, attempt{0, w})
 		}
 	}
 	for most := min(r.probes+len(ways)+4*bits.Len(uint(r.end)), mostProbes); ; {
@@ -206,7 +206,7 @@ func (r *reducer) bisect(ways []*way) int {
 	}
 }
 
-// power returns the chance that a probe fails if its prefix is long enough.
+// power returns the chance that an attempt fails if its prefix is long enough.
 func (r *reducer) power(w *way) float64 {
 	if w.hits == 0 {
 		return r.probeChance / 2
@@ -215,7 +215,7 @@ func (r *reducer) power(w *way) float64 {
 }
 
 // plan returns the next probes. They divide the weights evenly.
-func (r *reducer) plan(weights []float64, ways []*way) (wave []probe) {
+func (r *reducer) plan(weights []float64, ways []*way) (wave []attempt) {
 	total, below, n := sum(weights), weights[0], 0
 	for lane := range r.lanes() {
 		for next := n + 1; next < len(weights)-1 && below < total*float64(lane+1)/float64(r.lanes()+1); next++ {
@@ -231,7 +231,7 @@ func (r *reducer) plan(weights []float64, ways []*way) (wave []probe) {
 			}
 		}
 		best.tries++
-		wave = append(wave, probe{n, best})
+		wave = append(wave, attempt{n, best})
 	}
 	return wave
 }
@@ -272,8 +272,8 @@ func (r *reducer) weights() []float64 {
 }
 
 // runProbes runs a wave of probes and returns those that pass. The shortest one that fails becomes the best scenario.
-func (r *reducer) runProbes(wave ...probe) (passed []probe) {
-	var made []probe
+func (r *reducer) runProbes(wave ...attempt) (passed []attempt) {
+	var made []attempt
 	var rests [][]scenario.Step
 	var candidates []lab.Variant
 	for _, p := range wave {
@@ -306,7 +306,7 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 	return passed
 }
 
-// ifNoLonger returns a failing probe, or nil if it has more steps than the best scenario.
+// ifNoLonger returns a failing attempt, or nil if it has more steps than the best scenario.
 func (r *reducer) ifNoLonger(w *witness) *witness {
 	if len(w.Steps) > len(r.best.Steps) {
 		return nil
@@ -314,8 +314,8 @@ func (r *reducer) ifNoLonger(w *witness) *witness {
 	return w
 }
 
-// untilFailure returns the last steps of a failing probe, without those that the run has not reached. They would
-// only make each probe that passes longer.
+// untilFailure returns the last steps of a failing attempt, without those that the run has not reached. They would
+// only make each attempt that passes longer.
 func untilFailure(w witness, rest []scenario.Step) []scenario.Step {
 	left := len(w.Steps) - w.reached()
 	if w.missed || left < 2 || left > len(rest) {
@@ -325,7 +325,7 @@ func untilFailure(w witness, rest []scenario.Step) []scenario.Step {
 	return append(slices.Clone(rest[:len(rest)-left]), waitStep(lag+min(lag, tail)+edit.Settle))
 }
 
-// variant returns the run of a probe that shares some steps with others.
+// variant returns the run of an attempt that shares some steps with others.
 func (r *reducer) variant(c *scenario.Scenario, shared int) lab.Variant {
 	return lab.Variant{Scenario: c, Shortcut: &wire.Shortcut{Shared: shared, Cut: r.endsEarly}}
 }

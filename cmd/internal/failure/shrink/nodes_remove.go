@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/delta"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -69,7 +69,7 @@ func (k *nodeShrinker) sublists(parts []part, removable func(part) bool) {
 		}
 	}
 	shortest := len(all)
-	delta.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
+	delta.Minimize(all, probe.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
 		size := len(indexes)
 		if size == shortest || k.isSpent() { // a candidate of the same size has altered indexes, and is no sublist
 			return false

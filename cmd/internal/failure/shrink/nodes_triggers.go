@@ -5,7 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
@@ -134,8 +134,8 @@ func (k *nodeShrinker) dropNeedlessTriggers() {
 // isEvent reports whether a trigger is meaningful without a value, as "when elected" is. A state, point or cross always
 // has a value, so "when role" would say nothing.
 func (k *nodeShrinker) isEvent(t *scenario.Trigger) bool {
-	return !t.Becomes && slices.ContainsFunc(k.Annotations, func(a ijon.Annotation) bool {
-		return a.StateName() == t.Name && a.Verb != ijon.VerbState
+	return !t.Becomes && slices.ContainsFunc(k.Annotations, func(a probe.Annotation) bool {
+		return a.StateName() == t.Name && a.Verb != probe.VerbState
 	})
 }
 

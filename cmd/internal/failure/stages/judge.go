@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -65,6 +65,6 @@ func (p *Progress) player(ctx context.Context) rules.Player {
 // excuses reports whether the search stands in for a scenario whose trigger has not come. Any edit makes a scenario that
 // is not shrunk miss some trigger. In a shrunk one, the trigger has to be at a stage that no run passes any more.
 func (p *Progress) excuses(s *scenario.Scenario, missed *scenario.Trigger) bool {
-	isMissed := func(stage ijon.StageBins) bool { return placeOf(stage) == missed.Name }
+	isMissed := func(stage probe.StageBins) bool { return placeOf(stage) == missed.Name }
 	return !s.IsShrunk() || slices.ContainsFunc(p.stages[p.Passed():], isMissed)
 }

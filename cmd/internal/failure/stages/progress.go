@@ -8,16 +8,16 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/outline"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Progress is how far the passing runs of a harness have got along a suspicion.
 type Progress struct {
-	*ijon.Item
+	*probe.Item
 	harness repro.Harness
-	stages  []ijon.StageBins
+	stages  []probe.StageBins
 	first   int // the number of the item's first bin, which a description leaves out
 
 	hit      map[int]bool    // by the index of the item's bin
@@ -120,7 +120,7 @@ func (p *Progress) IsTested() (bool, error) {
 		return len(conditions) > 0 && p.hit[conditions[len(conditions)-1].Bin], nil
 	}
 	lost := p.stages[n]
-	if slices.ContainsFunc(slices.Concat(lost.Missed, lost.Ended), func(r ijon.Reason) bool { return p.hit[r.Bin] }) {
+	if slices.ContainsFunc(slices.Concat(lost.Missed, lost.Ended), func(r probe.Reason) bool { return p.hit[r.Bin] }) {
 		return true, nil
 	}
 	return p.runsFunctionOf(placeOf(lost))
@@ -139,7 +139,7 @@ func (p *Progress) runsFunctionOf(annotation string) (bool, error) {
 }
 
 // placeOf returns the name of a stage's place, without its package.
-func placeOf(stage ijon.StageBins) string {
+func placeOf(stage probe.StageBins) string {
 	place := stage.Text[:strings.IndexAny(stage.Text+" ", " (")]
 	return place[strings.LastIndexByte(place, '.')+1:]
 }

@@ -9,9 +9,9 @@ import (
 
 	failure "github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -135,7 +135,7 @@ func sightings(p *wire.Played, i int) []Sighting {
 	switch rec.Kind {
 	case wire.Reached, wire.LastSite:
 		s.Kind, s.Name, s.Func, s.Pos, s.Text = Site, rec.Name+" "+rec.Text, short(rec.Name), rec.Pos, statement(rec)
-		if rec.Site == ijon.SiteError {
+		if rec.Site == probe.SiteError {
 			s.Kind, s.Callers = Error, Shorten(stack[min(1, len(stack)):])
 		}
 	case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.LastCall:
@@ -229,7 +229,7 @@ func statement(site wire.Record) string {
 	switch {
 	case site.Text == "":
 		return Entered
-	case site.Site == ijon.SiteError:
+	case site.Site == probe.SiteError:
 		return "takes the error path " + quote.Code(site.Text)
 	case strings.HasSuffix(site.Text, "{") || strings.HasSuffix(site.Text, ":"):
 		return "enters " + quote.Code(site.Text)
@@ -246,7 +246,7 @@ func printer(records []wire.Record, i int) (site wire.Record, ok bool) {
 		i--
 	}
 	for ; i < len(records) && records[i].At <= line.At+near; i++ {
-		if r := records[i]; r.Kind == wire.Reached && r.Site == ijon.SiteLog && r.Machine == line.Machine {
+		if r := records[i]; r.Kind == wire.Reached && r.Site == probe.SiteLog && r.Machine == line.Machine {
 			return r, true
 		}
 	}

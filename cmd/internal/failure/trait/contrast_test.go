@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -37,7 +37,7 @@ func run(words string) Run {
 		case name[0] == '@':
 			r.Kind, r.Name, r.Request = wire.Reached, name[1:], steps
 		case name[0] == '!':
-			r.Kind, r.Name, r.Text, r.Site = wire.Reached, name[1:], "if err != nil {", ijon.SiteError
+			r.Kind, r.Name, r.Text, r.Site = wire.Reached, name[1:], "if err != nil {", probe.SiteError
 			if function, _, called := strings.Cut(r.Name, "<"); called {
 				r.Name, r.Stack = function, addStack(p, r.Name)
 			}
@@ -160,7 +160,7 @@ func TestOf(t *testing.T) {
 	r := Of(wire.Outcome{Played: &wire.Played{Records: []wire.Record{
 		{At: 1000, Kind: wire.Changed, Machine: "b", Name: "role", Text: "Leader"},
 		{At: 2000, Kind: wire.Visited, Machine: "a", Name: "role", Text: "Leader"},
-		{At: 3000, Kind: wire.Reached, Machine: "a", Name: "example.com/kv%2ego.Open", Text: "log.Print(n)", Pos: "kv.go:7", Site: ijon.SiteLog},
+		{At: 3000, Kind: wire.Reached, Machine: "a", Name: "example.com/kv%2ego.Open", Text: "log.Print(n)", Pos: "kv.go:7", Site: probe.SiteLog},
 		{At: 3001, Kind: wire.Logged, Machine: "a", Name: "entries", Text: "12 entries"},
 	}}})
 	if s := r.Traits[Trait{Kind: State, Name: "role = Leader"}]; s.Machine != "b" || s.Text != "visits the state role = Leader" {

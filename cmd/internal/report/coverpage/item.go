@@ -2,7 +2,7 @@ package coverpage
 
 import (
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An item is an item of the profile as the template shows it.
@@ -50,7 +50,7 @@ func (b *builder) item(from *cover.Item) *item {
 	i := &item{Item: from, N: len(b.items), Lookup: make(map[*cover.Bin]*bin, len(from.Bins))}
 	b.items[from], b.all = i, append(b.all, i)
 	for k := range from.Bins {
-		if known := &from.Bins[k]; known.Kind != ijon.Info {
+		if known := &from.Bins[k]; known.Kind != probe.Info {
 			i.scale.add(known.Hits)
 		}
 	}
@@ -61,7 +61,7 @@ func (b *builder) item(from *cover.Item) *item {
 			Bin: known, N: k, Label: from.Label(known), State: stateOf(from, known), Level: i.scale.level(known.Hits),
 			Command: b.command(known.First),
 		}
-		if known.Kind != ijon.Info {
+		if known.Kind != probe.Info {
 			rows[k].Share = i.scale.share(known.Hits)
 		}
 		i.add(&rows[k])
@@ -92,11 +92,11 @@ func (i *item) add(b *bin) {
 
 func stateOf(i *cover.Item, b *cover.Bin) string {
 	switch {
-	case b.Kind == ijon.Never && b.Hits > 0:
+	case b.Kind == probe.Never && b.Hits > 0:
 		return breached
-	case b.Kind == ijon.Never:
+	case b.Kind == probe.Never:
 		return never
-	case b.Kind != ijon.Wanted:
+	case b.Kind != probe.Wanted:
 		return info
 	case i.Hole(b):
 		return hole

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/cover"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -54,21 +54,21 @@ func raftProfile() *cover.Profile {
 	deep := m.cross("node", role, lag, votes)
 	m.hit(deep, 0.45)
 	never := m.bin(deep, 3)
-	never.Kind, never.Hits, never.First, never.When = ijon.Never, 0, "", 0
+	never.Kind, never.Hits, never.First, never.When = probe.Never, 0, "", 0
 	m.transitions(role)
 	seq := m.item("seq", "node", "deposed", "role == Leader ~> role == Follower => role == Candidate", "node.go:20:3",
 		"1/3 role == Leader", "2/3 role == Follower", "3/3 role == Candidate", "vacuous")
-	seq.Bins[3].Kind = ijon.Info
+	seq.Bins[3].Kind = probe.Info
 	for k, n := range []uint64{1843, 1217, 3, 90321} {
 		m.set(seq, k, n)
 	}
 	always := m.item("always", "", "appliedIsCommitted", "n.Applied <= n.Commit", "node.go:40:2", "evaluated", "true", "false")
-	always.Bins[0].Kind, always.Bins[2].Kind = ijon.Info, ijon.Never
+	always.Bins[0].Kind, always.Bins[2].Kind = probe.Info, probe.Never
 	m.set(always, 0, 812345)
 	m.set(always, 1, 812344)
 	m.set(always, 2, 1)
 	sometimes := m.item("sometimes", "", "campaignsBeforeApplying", "n.Applied < n.Commit", "node.go:22:2", "evaluated", "true")
-	sometimes.Bins[0].Kind = ijon.Info
+	sometimes.Bins[0].Kind = probe.Info
 	sometimes.Rare, sometimes.Doc = true, "needs a snapshot under way"
 	return &cover.Profile{
 		Module: "example.com/raft", Manifest: "9f2c01d34ab8e671", Runs: 1204377, Time: 10*time.Minute + 12*time.Second,

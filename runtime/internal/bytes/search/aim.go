@@ -5,8 +5,8 @@ package search
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has the search with a goal, which only the annotations of that goal guide. Suppose that the goal is
@@ -52,11 +52,11 @@ type example struct {
 // forGoal returns the channels among c that guide a search with a goal, and the least shares of its arms. The archive
 // always guides. Best values do if the goal has any, and edges if the goal is a change.
 func (c channels) forGoal(goal string) (channels, leastShares) {
-	hasRecord := func(a ijon.Annotation) bool { return a.Goal == goal && a.Verb.HasRecord() }
+	hasRecord := func(a probe.Annotation) bool { return a.Goal == goal && a.Verb.HasRecord() }
 	guides := channels{
 		channelArchive: true,
-		channelMax:     c[channelMax] && slices.ContainsFunc(ijon.Annotations(), hasRecord),
-		channelEdges:   c[channelEdges] && goal == ijon.ChangeGoal,
+		channelMax:     c[channelMax] && slices.ContainsFunc(probe.Annotations(), hasRecord),
+		channelEdges:   c[channelEdges] && goal == probe.ChangeGoal,
 	}
 	switch {
 	case guides[channelEdges] && plainBytes():
@@ -68,13 +68,13 @@ func (c channels) forGoal(goal string) (channels, leastShares) {
 }
 
 // plainBytes reports whether the harness has declared no events in its inputs.
-func plainBytes() bool { return ijon.Declared().Record == 0 }
+func plainBytes() bool { return probe.Declared().Record == 0 }
 
 // keepAsExample offers the latest run as an example to each known cell that it has reached. A cell keeps a uniform
 // sample of the runs that it is offered (reservoir sampling).
 func (s *search) keepAsExample(c *candidate) {
 	a := s.seen.archive
-	a.each(&s.Feedback, func(element int, t *ijon.Touch) {
+	a.each(&s.Feedback, func(element int, t *probe.Touch) {
 		i, events := a.index[element], int(t.Event)+1
 		isCell := i > 0
 		isInherited := events <= s.Feedback.Known // the run has only replayed its way to the cell

@@ -5,8 +5,8 @@ package search
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An ancestry knows of every input that was kept, in the corpus or the archive,
@@ -14,18 +14,18 @@ import (
 // reports can say what an annotation has led to.
 type ancestry struct {
 	ancestors []ancestor // 0 is the parent of what random makes
-	reasons   []ijon.ID
+	reasons   []probe.ID
 	open      bool // the last of the ancestors is being kept
 	again     bool // it is not new, it was in the directory
 	origin    origin
-	causes    []ijon.ID // of the run in hand: the reasons of all its ancestors
+	causes    []probe.ID // of the run in hand: the reasons of all its ancestors
 }
 
 // An ancestor is an input that was kept, and its reasons.
 type ancestor struct {
 	parent   int32
 	from, to int32
-	line     []ijon.ID // its reasons and those of all its ancestors, each once
+	line     []probe.ID // its reasons and those of all its ancestors, each once
 }
 
 // An origin is what the run in hand was made from: a kept input, for one
@@ -44,7 +44,7 @@ func (l *ancestry) from(parent int32, reason int32) {
 	l.origin = origin{parent, reason}
 	l.causes = l.causes[:0]
 	if reason != anyReason {
-		l.causes = append(l.causes, ijon.ID(reason))
+		l.causes = append(l.causes, probe.ID(reason))
 		parent = l.ancestors[parent].parent
 	}
 	l.causes = append(l.causes, l.ancestors[parent].line...)
@@ -74,7 +74,7 @@ func (n *notes) kept() {
 }
 
 // joined is line and what more adds to it; line itself if that is nothing.
-func joined(line, more []ijon.ID) []ijon.ID {
+func joined(line, more []probe.ID) []probe.ID {
 	line = slices.Clip(line)
 	for _, id := range more {
 		line = ordered.Add(line, id)
@@ -83,7 +83,7 @@ func joined(line, more []ijon.ID) []ijon.ID {
 }
 
 // because notes a reason to keep the input in hand.
-func (n *notes) because(id ijon.ID) {
+func (n *notes) because(id probe.ID) {
 	l := &n.ancestry
 	if !l.open || n.Muted(id) || slices.Contains(l.reasons[l.ancestors[l.current()].from:], id) {
 		return
@@ -97,7 +97,7 @@ func (n *notes) because(id ijon.ID) {
 }
 
 // reasonsOf are the annotations that an input was kept for.
-func (l *ancestry) reasonsOf(number int32) []ijon.ID {
+func (l *ancestry) reasonsOf(number int32) []probe.ID {
 	b := l.ancestors[number]
 	return l.reasons[b.from:b.to]
 }
@@ -123,6 +123,6 @@ func (n *notes) charge(cost float64, found bool) {
 	if o.reason == anyReason {
 		n.Notes.Charge(cost, found, n.ancestry.reasonsOf(o.parent)...)
 	} else {
-		n.Notes.Charge(cost, found, ijon.ID(o.reason))
+		n.Notes.Charge(cost, found, probe.ID(o.reason))
 	}
 }

@@ -5,14 +5,14 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var (
-	opened = ijon.Declare(ijon.VerbMax, "opened")
-	dead   = ijon.Declare(ijon.VerbMax, "dead end")
+	opened = probe.Declare(probe.VerbMax, "opened")
+	dead   = probe.Declare(probe.VerbMax, "dead end")
 )
 
 // TestAnAnnotationIsCreditedWithWhatItLedTo has a lock that opens byte by
@@ -24,15 +24,15 @@ func TestAnAnnotationIsCreditedWithWhatItLedTo(t *testing.T) {
 		for n < len(in) && n < len(code) && in[n] == code[n] {
 			n++
 		}
-		ijon.MaxInt(opened, 0, int64(n))
+		probe.MaxInt(opened, 0, int64(n))
 		if len(in) > 0 && in[0] == 0xFF {
-			ijon.MaxInt(dead, 0, 1)
+			probe.MaxInt(dead, 0, 1)
 		}
 		if n == len(code) {
 			panic("open")
 		}
 	}
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 1 << 20, MaxLen: 64, Feedback: []string{"max"}}, ijon.Layout{}, lock)
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 1 << 20, MaxLen: 64, Feedback: []string{"max"}}, probe.Layout{}, lock)
 	yields := make(map[string]wire.Yield)
 	for _, y := range c.Last.Why.Yields {
 		yields[y.Name] = y
@@ -51,9 +51,9 @@ func TestAnAnnotationIsCreditedWithWhatItLedTo(t *testing.T) {
 // TestAncestorsAreCreditedWithAFailure keeps a line of three inputs, each for
 // another reason.
 func TestAncestorsAreCreditedWithAFailure(t *testing.T) {
-	var ids []ijon.ID
+	var ids []probe.ID
 	for _, name := range []string{"first", "second", "third", "aside"} {
-		ids = append(ids, ijon.Declare(ijon.VerbMax, t.Name()+" "+name))
+		ids = append(ids, probe.Declare(probe.VerbMax, t.Name()+" "+name))
 	}
 	n := newNotes(feedback.NewNotes(""), channels{channelMax: true})
 	for _, id := range ids {

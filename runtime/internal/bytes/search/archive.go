@@ -5,9 +5,9 @@ package search
 import (
 	"math"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -46,7 +46,7 @@ const (
 const barred = -1
 
 type cell struct {
-	id      ijon.ID
+	id      probe.ID
 	element int32
 	number  int32  // of the input
 	input   []byte // the prefix
@@ -78,22 +78,22 @@ func (a *archive) paired() bool { return a.pairs || !a.items.declared && !a.note
 
 // each calls visit for every situation of the run with its element, but for
 // those that came when the system was brought to rest at the end.
-func (a *archive) each(f *feedback.Run, visit func(element int, t *ijon.Touch)) {
+func (a *archive) each(f *feedback.Run, visit func(element int, t *probe.Touch)) {
 	if a.paired() {
-		pairs := f.Maps[ijon.Pairs]
+		pairs := f.Maps[probe.Pairs]
 		for i := range pairs {
 			if t := &pairs[i]; f.During(t) {
 				visit(int(t.Element), t)
 			}
 		}
 	}
-	values := f.Maps[ijon.Values]
+	values := f.Maps[probe.Values]
 	for i := range values {
-		if t := &values[i]; f.During(t) && a.notes.Source(t.ID).Verb == string(ijon.VerbSet) {
+		if t := &values[i]; f.During(t) && a.notes.Source(t.ID).Verb == string(probe.VerbSet) {
 			visit(setElements+int(t.Element), t)
 		}
 	}
-	bins := f.Maps[ijon.Bins]
+	bins := f.Maps[probe.Bins]
 	for i := range bins {
 		t := &bins[i]
 		if b := a.items.bin(t.Element); !f.During(t) || !b.cell && !(a.notes.aimed && b.wanted) {
@@ -109,7 +109,7 @@ func (a *archive) each(f *feedback.Run, visit func(element int, t *ijon.Touch)) 
 // look counts the run among the visits of its cells, and finds new ones, and
 // much shorter ways to old ones.
 func (a *archive) look(f *feedback.Run, n *news) {
-	a.each(f, func(element int, t *ijon.Touch) {
+	a.each(f, func(element int, t *probe.Touch) {
 		i := a.index[element]
 		if i > 0 && int(t.Event) >= f.Known {
 			a.cells[i-1].visits++
@@ -129,7 +129,7 @@ func (a *archive) look(f *feedback.Run, n *news) {
 func muchShorter(events, than int) bool { return 4*events <= 3*than }
 
 // learn takes up a cell, or the shorter way to it.
-func (a *archive) learn(t ijon.Touch, from *entry) {
+func (a *archive) learn(t probe.Touch, from *entry) {
 	i := a.index[t.Element]
 	if i == barred || a.notes.Muted(t.ID) {
 		return
@@ -152,13 +152,13 @@ func (a *archive) learn(t ijon.Touch, from *entry) {
 }
 
 // ignore bars what is no situation, because a second run did not get there.
-func (a *archive) ignore(m ijon.Map, t ijon.Touch) {
+func (a *archive) ignore(m probe.Map, t probe.Touch) {
 	switch m {
-	case ijon.Pairs:
+	case probe.Pairs:
 		a.bar(int(t.Element))
-	case ijon.Values:
+	case probe.Values:
 		a.bar(setElements + int(t.Element))
-	case ijon.Bins:
+	case probe.Bins:
 		a.bar(binElements + int(t.Element))
 	}
 }
@@ -168,7 +168,7 @@ func (a *archive) describe(r *wire.Stats) { r.Cells = len(a.cells) }
 // verifies reports whether a run touched the cell in the same event as the run that
 // found it.
 func (a *archive) verifies(f *feedback.Run, c *cell) (same bool) {
-	a.each(f, func(element int, t *ijon.Touch) {
+	a.each(f, func(element int, t *probe.Touch) {
 		same = same || element == int(c.element) && int(t.Event)+1 == c.events
 	})
 	return same

@@ -2,7 +2,7 @@
 
 package search
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import "github.com/ijongo/ijongo/runtime/tool/probe"
 
 // An arm is a way of making inputs.
 type arm int
@@ -77,7 +77,7 @@ func newArms(guides channels, f leastShares) *arms {
 }
 
 // chooseLengths returns the lengths of random inputs, and their portfolio.
-func (s *search) chooseLengths(l ijon.Layout) ([]int, *portfolio) {
+func (s *search) chooseLengths(l probe.Layout) ([]int, *portfolio) {
 	sizes, floor := s.maker.Lengths(), floorOfLength
 	if s.Config.Length > 0 {
 		sizes = []int{s.Config.Length}

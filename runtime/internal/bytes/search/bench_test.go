@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -44,16 +44,16 @@ func BenchmarkEdges(b *testing.B) {
 // BenchmarkLook compares the feedback of one run, some hundred elements, with
 // what has been seen.
 func BenchmarkLook(b *testing.B) {
-	ijon.Enable()
-	ijon.Begin(1)
+	probe.Enable()
+	probe.Begin(1)
 	in := make([]byte, 2000)
 	mutate.NewRNG(1, 0, 0).Fill(in)
 	machine(nil, in)
-	ijon.End()
+	probe.End()
 	s, counters := idle(1<<10), testCounters(1<<10)
 	s.Feedback.Read(counters)
 	s.look(&s.now)
-	b.ReportMetric(float64(len(s.Feedback.Maps[ijon.Values])+len(s.Feedback.Maps[ijon.Pairs])), "elements")
+	b.ReportMetric(float64(len(s.Feedback.Maps[probe.Values])+len(s.Feedback.Maps[probe.Pairs])), "elements")
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		s.Feedback.Read(counters)
@@ -74,7 +74,7 @@ func BenchmarkEmptyTarget(b *testing.B) {
 			b.ReportAllocs()
 			hostTest(b, func(t *testing.T) {
 				b.ResetTimer()
-				conduct(b, t, wire.Config{Seed: 1, Execs: uint64(b.N), MaxLen: 64, Feedback: c.feedback}, ijon.Layout{}, func(*testing.T, []byte) {})
+				conduct(b, t, wire.Config{Seed: 1, Execs: uint64(b.N), MaxLen: 64, Feedback: c.feedback}, probe.Layout{}, func(*testing.T, []byte) {})
 				b.StopTimer()
 			})
 		})
@@ -95,7 +95,7 @@ func BenchmarkCharge(b *testing.B) {
 	n := newNotes(feedback.NewNotes(""), channels{channelMax: true})
 	n.keep(false)
 	for k := range 100 {
-		n.because(ijon.Declare(ijon.VerbMax, fmt.Sprint("charged ", k)))
+		n.because(probe.Declare(probe.VerbMax, fmt.Sprint("charged ", k)))
 	}
 	n.kept()
 	n.ancestry.from(n.ancestry.current(), anyReason)

@@ -5,9 +5,9 @@ package search
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
@@ -130,7 +130,7 @@ func (s *search) differ(c *candidate) int {
 	if c.start == 0 {
 		s.seen.edges.differ(c.first.Counters, s.Feedback.Counters)
 	}
-	ids := make(map[ijon.ID]bool)
+	ids := make(map[probe.ID]bool)
 	list := feedback.Differing(&c.first, &s.Feedback)
 	for _, d := range list {
 		ids[d.ID] = true
@@ -149,13 +149,13 @@ const maxComparisons = 16
 
 // compared is what the run in hand has compared, if that was noted. Of too many pairs
 // it takes some from the whole run.
-func compared() []ijon.Operands {
-	all := ijon.Run{}.Operands(nil)
+func compared() []probe.Operands {
+	all := probe.Run{}.Operands(nil)
 	step := (len(all) + maxComparisons - 1) / maxComparisons
 	if step < 2 {
 		return all
 	}
-	var some []ijon.Operands
+	var some []probe.Operands
 	for i := 0; i < len(all); i += step {
 		some = append(some, all[i])
 	}

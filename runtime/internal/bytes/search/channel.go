@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -21,9 +21,9 @@ type channel interface {
 	look(f *feedback.Run, n *news)
 	// learn makes something new known. It was touched in the run of entry from,
 	// which is nil if no input is kept.
-	learn(t ijon.Touch, from *entry)
+	learn(t probe.Touch, from *entry)
 	// ignore makes known what only one of two runs of an input has touched.
-	ignore(m ijon.Map, t ijon.Touch)
+	ignore(m probe.Map, t probe.Touch)
 	// describe adds what has been reached to a report.
 	describe(r *wire.Stats)
 }
@@ -104,18 +104,18 @@ func (c channels) any() bool { return c != channels{} }
 
 // news is what is new in a run, in one channel.
 type news struct {
-	touches []ijon.Touch // to learn
-	finds   int          // how many of them nobody has touched; the archive also learns shorter ways
+	touches []probe.Touch // to learn
+	finds   int           // how many of them nobody has touched; the archive also learns shorter ways
 }
 
-func (n *news) add(t ijon.Touch) {
+func (n *news) add(t probe.Touch) {
 	n.touches = append(n.touches, t)
 	n.finds++
 }
 
 // drop takes an element out that is not to be learned.
 func (n *news) drop(element uint64) {
-	n.touches = slices.DeleteFunc(n.touches, func(t ijon.Touch) bool { return t.Element == element })
+	n.touches = slices.DeleteFunc(n.touches, func(t probe.Touch) bool { return t.Element == element })
 }
 
 func (n *news) clear() { n.touches, n.finds = n.touches[:0], 0 }

@@ -5,8 +5,8 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -15,13 +15,13 @@ type progress struct{ now, best int }
 
 func (p *progress) look(_ *feedback.Run, n *news) {
 	if p.now > p.best {
-		n.add(ijon.Touch{Value: uint64(p.now)})
+		n.add(probe.Touch{Value: uint64(p.now)})
 	}
 }
 
-func (p *progress) learn(t ijon.Touch, _ *entry) { p.best = int(t.Value) }
-func (p *progress) ignore(ijon.Map, ijon.Touch)  {}
-func (p *progress) describe(r *wire.Stats)       { r.Values = p.best }
+func (p *progress) learn(t probe.Touch, _ *entry) { p.best = int(t.Value) }
+func (p *progress) ignore(probe.Map, probe.Touch) {}
+func (p *progress) describe(r *wire.Stats)        { r.Values = p.best }
 
 // TestAChannelIsAddedInOnePlace lets a search be guided by progress. Random
 // input opens the lock once in 2^48 runs.
@@ -31,7 +31,7 @@ func TestAChannelIsAddedInOnePlace(t *testing.T) {
 	channelKinds = append(channelKinds[:len(channelKinds):len(channelKinds)], kind{"progress", 1, armSet, func(*seen) channel { return p }})
 
 	const code = "opened"
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 500000, MaxLen: 64, Feedback: []string{"progress"}}, ijon.Layout{}, func(_ *testing.T, in []byte) {
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 500000, MaxLen: 64, Feedback: []string{"progress"}}, probe.Layout{}, func(_ *testing.T, in []byte) {
 		p.now = 0
 		for p.now < len(in) && p.now < len(code) && in[p.now] == code[p.now] {
 			p.now++

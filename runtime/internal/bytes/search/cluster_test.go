@@ -7,7 +7,7 @@ import (
 	"math/bits"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -38,7 +38,7 @@ const (
 
 const nodes = 3
 
-var clusterLayout = ijon.Layout{Record: 2, Kinds: []ijon.Kind{
+var clusterLayout = probe.Layout{Record: 2, Kinds: []probe.Kind{
 	{Name: "campaign", Weight: 1}, {Name: "append", Weight: 4}, {Name: "replicate", Weight: 6},
 	{Name: "cut", Weight: 1}, {Name: "heal", Weight: 2}, {Name: "restart", Weight: 1},
 }}
@@ -50,7 +50,7 @@ func play(in []byte, sampled func(c *cluster, n int)) {
 		n := int(in[1]) % nodes
 		c.event(int(in[0])%len(clusterLayout.Kinds), n, int(in[1])/nodes)
 		sampled(&c, n)
-		ijon.Step()
+		probe.Step()
 	}
 }
 
@@ -153,27 +153,27 @@ func (c *cluster) sample(n int) (at [numPoints]int) {
 func log2(n, bins int) int { return min(bits.Len(uint(n)), bins-1) }
 
 // clusterSpec is the group of the points. What observes guides nothing.
-func clusterSpec(name string, observe bool) ijon.GroupSpec {
-	spec := ijon.GroupSpec{Name: name, By: "node", Observe: observe, Goal: name}
+func clusterSpec(name string, observe bool) probe.GroupSpec {
+	spec := probe.GroupSpec{Name: name, By: "node", Observe: observe, Goal: name}
 	for _, p := range points {
-		s := ijon.PointSpec{Name: p.name}
+		s := probe.PointSpec{Name: p.name}
 		for bin := 0; bin < p.bins; bin++ {
-			s.Bins = append(s.Bins, ijon.Bin{Name: fmt.Sprint(bin)})
+			s.Bins = append(s.Bins, probe.Bin{Name: fmt.Sprint(bin)})
 		}
 		spec.Points = append(spec.Points, s)
 	}
 	cross := func(name string, points ...int) {
-		s := ijon.CrossSpec{Name: name}
+		s := probe.CrossSpec{Name: name}
 		for _, p := range points {
-			s.Axes = append(s.Axes, ijon.AxisSpec{Point: p})
+			s.Axes = append(s.Axes, probe.AxisSpec{Point: p})
 		}
 		spec.Crosses = append(spec.Crosses, s)
 	}
 	cross("logs", pLeaders, pLag, pTail, pCut)
 	cross("roles", pRole, pTail, pCut, pRestarts)
-	spec.Trans = []ijon.TransSpec{{Name: "role", Point: pRole, All: true}}
+	spec.Trans = []probe.TransSpec{{Name: "role", Point: pRole, All: true}}
 	spec.Events = []string{"leads", "cut", "follows"}
-	spec.Seqs = []ijon.SeqSpec{{Name: "deposed", Steps: []ijon.SeqStep{{Event: 0}, {Event: 1}, {Event: 2}}}}
+	spec.Seqs = []probe.SeqSpec{{Name: "deposed", Steps: []probe.SeqStep{{Event: 0}, {Event: 1}, {Event: 2}}}}
 	return spec
 }
 
@@ -187,11 +187,11 @@ func (n *node) events() (bits uint64) {
 }
 
 var (
-	guiding   = ijon.DeclareGroup(clusterSpec("guiding", false))
-	observing = ijon.DeclareGroup(clusterSpec("observing", true))
-	held      = func() (ids [numPoints]ijon.ID) {
+	guiding   = probe.DeclareGroup(clusterSpec("guiding", false))
+	observing = probe.DeclareGroup(clusterSpec("observing", true))
+	held      = func() (ids [numPoints]probe.ID) {
 		for i, p := range points {
-			ids[i] = ijon.Declare(ijon.VerbSet, "held "+p.name)
+			ids[i] = probe.Declare(probe.VerbSet, "held "+p.name)
 		}
 		return ids
 	}()
@@ -211,7 +211,7 @@ func paired(_ *testing.T, in []byte) {
 		at := c.sample(n)
 		observing.Sample(uint64(n), c.nodes[n].events(), at[:]...)
 		for i, id := range held {
-			ijon.Set(id, ijon.HashInt(ijon.Hash, int64(at[i])))
+			probe.Set(id, probe.HashInt(probe.Hash, int64(at[i])))
 		}
 	})
 }

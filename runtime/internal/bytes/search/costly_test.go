@@ -5,11 +5,11 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-var retries = ijon.Declare(ijon.VerbSet, "retries")
+var retries = probe.Declare(probe.VerbSet, "retries")
 
 // livelocks counts the runs of a search that end in a livelock. One of 64 random runs does, and
 // has situations that no other run has. The first usualRuns have none: until the search knows what
@@ -18,15 +18,15 @@ func livelocks(t *testing.T, usual, stuck uint64) (n uint64, last *wire.Stats) {
 	const usualRuns = 16
 	runs := 0
 	config := wire.Config{Seed: 1, Execs: 3000, MaxLen: 800, Feedback: everyChannel}
-	c := conduct(t, t, config, ijon.Layout{Header: 1, Record: 2, Kinds: clusterLayout.Kinds}, func(_ *testing.T, in []byte) {
-		ijon.Run{}.SetWork(usual)
+	c := conduct(t, t, config, probe.Layout{Header: 1, Record: 2, Kinds: clusterLayout.Kinds}, func(_ *testing.T, in []byte) {
+		probe.Run{}.SetWork(usual)
 		if runs++; runs > usualRuns && len(in) > 2 && in[0]%64 == 7 {
 			n++
-			ijon.Run{}.SetWork(stuck)
-			ijon.Set(retries, uint64(in[2]))
+			probe.Run{}.SetWork(stuck)
+			probe.Set(retries, uint64(in[2]))
 		}
 		for i := 1; i+2 <= len(in); i += 2 {
-			ijon.Step()
+			probe.Step()
 		}
 	})
 	return n, c.Last

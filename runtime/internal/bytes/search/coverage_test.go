@@ -8,8 +8,8 @@ import (
 	"syscall"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -22,7 +22,7 @@ func sharedCoverage(t testing.TB, edges, workers int) *wire.Coverage {
 	}
 	defer f.Close()
 	n := 0
-	for _, i := range ijon.Items() {
+	for _, i := range probe.Items() {
 		n += len(i.Bins)
 	}
 	c, err := wire.CreateCoverage(f, wire.Size{Bins: n, Edges: edges, Workers: workers})
@@ -36,14 +36,14 @@ func sharedCoverage(t testing.TB, edges, workers int) *wire.Coverage {
 // conductCounted is conduct for a search of plain bytes that counts its runs in cover.
 func conductCounted(t *testing.T, config wire.Config, fn func(*testing.T, []byte), cover *wire.Coverage) *campaign {
 	config.AtOnce = true
-	return conductIn(t, t, config, ijon.Layout{}, fn, func(*search) {}, cover)
+	return conductIn(t, t, config, probe.Layout{}, fn, func(*search) {}, cover)
 }
 
 // TestCoverageIsThatOfAllRuns counts what the target itself counts, also
 // without feedback, and has the first input of the bin.
 func TestCoverageIsThatOfAllRuns(t *testing.T) {
 	const enough = 20
-	long := ijon.Declare(ijon.VerbCover, t.Name())
+	long := probe.Declare(probe.VerbCover, t.Name())
 	bin := touchOf(t, t.Name(), "hit").Element
 	for _, feedback := range [][]string{nil, everyChannel} {
 		want := uint64(0)
@@ -51,7 +51,7 @@ func TestCoverageIsThatOfAllRuns(t *testing.T) {
 		config := wire.Config{Seed: 5, Execs: 2000, MaxLen: 64, Feedback: feedback}
 		c := conductCounted(t, config, func(_ *testing.T, in []byte) {
 			if len(in) > enough {
-				ijon.Cover(long)
+				probe.Cover(long)
 				want++
 			}
 		}, cover)
@@ -78,11 +78,11 @@ func TestCoverageIsThatOfAllRuns(t *testing.T) {
 
 // TestAFailingRunIsCovered has a bin that no other run hits.
 func TestAFailingRunIsCovered(t *testing.T) {
-	never := ijon.Declare(ijon.VerbUnreachable, t.Name())
+	never := probe.Declare(probe.VerbUnreachable, t.Name())
 	bin := touchOf(t, t.Name(), "reached").Element
 	cover := sharedCoverage(t, 0, 1)
 	c := conductCounted(t, wire.Config{Seed: 1, Execs: 100, MaxLen: 64}, func(*testing.T, []byte) {
-		ijon.Unreachable(never)
+		probe.Unreachable(never)
 	}, cover)
 	if cover.Bins(0)[bin] != c.Last.Execs || len(c.Failures) != 1 {
 		t.Errorf("%d hits in %d runs, %d failures", cover.Bins(0)[bin], c.Last.Execs, len(c.Failures))
@@ -91,12 +91,12 @@ func TestAFailingRunIsCovered(t *testing.T) {
 
 // TestWorkersClaimABinOnce lets two workers run one after the other.
 func TestWorkersClaimABinOnce(t *testing.T) {
-	hit := ijon.Declare(ijon.VerbCover, t.Name())
+	hit := probe.Declare(probe.VerbCover, t.Name())
 	bin := touchOf(t, t.Name(), "hit").Element
 	cover := sharedCoverage(t, 0, 2)
 	run := func(worker int) int {
 		config := wire.Config{Seed: 1, Execs: 100, MaxLen: 64, Worker: worker}
-		c := conductCounted(t, config, func(*testing.T, []byte) { ijon.Cover(hit) }, cover)
+		c := conductCounted(t, config, func(*testing.T, []byte) { probe.Cover(hit) }, cover)
 		return len(c.Covered)
 	}
 	if a, b := run(0), run(1); a != 1 || b != 0 {

@@ -11,7 +11,7 @@
 // Channels (channel.go) decide what is new: edges, set, max, bins and archive, each in
 // its own file.
 //
-// To add a channel, implement part and list it in runtime/maps.go, and then implement channel and list it in
+// To add a channel, implement part and list it in tool/probe/maps.go, and then implement channel and list it in
 // channel.go. To add an arm, list it in arms.go with its minimum share. Keep an arm only if "go run ./bench search"
 // shows a gain.
 //

@@ -5,8 +5,8 @@ package search
 import (
 	"fmt"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -24,7 +24,7 @@ func newEdges(counters int, n *notes) *edges { return &edges{class: make([]byte,
 func (e *edges) look(f *feedback.Run, n *news) {
 	for at, count := range feedback.Counted(f.Counters) {
 		if class := feedback.CountClass(uint64(count)); class&^e.class[at] != 0 {
-			n.add(ijon.Touch{ID: ijon.EdgesID, Element: uint64(at), Value: uint64(class)})
+			n.add(probe.Touch{ID: probe.EdgesID, Element: uint64(at), Value: uint64(class)})
 		}
 	}
 }
@@ -60,9 +60,9 @@ func (e *edges) narrow(n *news) {
 	}
 }
 
-func (e *edges) learn(t ijon.Touch, _ *entry) {
+func (e *edges) learn(t probe.Touch, _ *entry) {
 	e.take(int(t.Element), byte(t.Value))
-	e.notes.because(ijon.EdgesID)
+	e.notes.because(probe.EdgesID)
 }
 
 func (e *edges) take(at int, class byte) {
@@ -73,7 +73,7 @@ func (e *edges) take(at int, class byte) {
 }
 
 // ignore does nothing: the counters are not in a map, see differ.
-func (e *edges) ignore(ijon.Map, ijon.Touch) {}
+func (e *edges) ignore(probe.Map, probe.Touch) {}
 
 func (e *edges) describe(r *wire.Stats) { r.Edges = e.hit }
 
@@ -98,5 +98,5 @@ func (e *edges) differ(first, second []byte) {
 			differ = 1
 		}
 	}
-	e.notes.Source(ijon.EdgesID).Unstable += differ
+	e.notes.Source(probe.EdgesID).Unstable += differ
 }

@@ -5,9 +5,9 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The cross has these visits, and two holes:
@@ -21,7 +21,7 @@ func TestTheFrontierIsWhereHolesAre(t *testing.T) {
 	a := newArchive(g.notes, g)
 	for bin, visits := range map[int]int{0: 10, 1: 20, 2: 20, 4: 30} {
 		hit(g, uint64(bin), 1)
-		a.learn(ijon.Touch{ID: ijon.FirstItem, Element: uint64(binElements + bin)}, nil)
+		a.learn(probe.Touch{ID: probe.FirstItem, Element: uint64(binElements + bin)}, nil)
 		a.cells[len(a.cells)-1].visits = visits
 	}
 	if c, _, hole := a.frontier(r); c.element != binElements+1 || hole != 3 && hole != 5 {

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An item is what a search towards holes needs of a cross, transitions or a
 // sequence. Its bins are numbered from 0.
 type item struct {
-	id      ijon.ID // of the notes about it
+	id      probe.ID // of the notes about it
 	kind    string
 	first   int // number of its first bin in the program
 	weight  int
@@ -28,9 +28,9 @@ type item struct {
 	last  firstHit              // from which the next move may begin
 }
 
-func newItem(n int, declared *ijon.Item) item {
+func newItem(n int, declared *probe.Item) item {
 	i := item{
-		id: ijon.FirstItem + ijon.ID(n), kind: declared.Kind, first: declared.First,
+		id: probe.FirstItem + probe.ID(n), kind: declared.Kind, first: declared.First,
 		weight: max(declared.Weight, 1), atLeast: uint64(max(declared.AtLeast, 1)),
 	}
 	switch i.kind {
@@ -47,7 +47,7 @@ func newItem(n int, declared *ijon.Item) item {
 
 // steps numbers the states of transitions by their names, because longer paths have
 // nothing else: with "A=>B" and "B=>C" the steps are 0 1 and 1 2.
-func steps(bins []ijon.Bin) [][]int {
+func steps(bins []probe.Bin) [][]int {
 	number := make(map[string]int)
 	out := make([][]int, len(bins))
 	for k, b := range bins {

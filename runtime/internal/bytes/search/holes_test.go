@@ -6,27 +6,27 @@ import (
 	"fmt"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // items are a cross of two points, the transitions of one and a sequence.
-func testItems() []ijon.Item {
-	named := func(names ...string) (bins []ijon.Bin) {
+func testItems() []probe.Item {
+	named := func(names ...string) (bins []probe.Bin) {
 		for _, name := range names {
-			bins = append(bins, ijon.Bin{Name: name})
+			bins = append(bins, probe.Bin{Name: name})
 		}
 		return bins
 	}
-	cross := ijon.Item{Kind: "cross"}
+	cross := probe.Item{Kind: "cross"}
 	for a := range 3 {
 		for b := range 2 {
-			cross.Bins = append(cross.Bins, ijon.Bin{Name: fmt.Sprint(a, "*", b), At: []int{a, b}})
+			cross.Bins = append(cross.Bins, probe.Bin{Name: fmt.Sprint(a, "*", b), At: []int{a, b}})
 		}
 	}
-	return []ijon.Item{
+	return []probe.Item{
 		cross,
 		{Kind: "trans", Bins: named("A=>B", "B=>C", "C=>A", "A=>B=>C", "B[*2] => A")},
 		{Kind: "seq", Bins: named("1/3 x", "2/3 y", "3/3 z")},
@@ -73,14 +73,14 @@ func TestDistanceToAHole(t *testing.T) {
 }
 
 // declaredItems is the channel of these items alone.
-func declaredItems(declared ...ijon.Item) *items {
+func declaredItems(declared ...probe.Item) *items {
 	n := newNotes(feedback.NewNotes(""), channels{channelArchive: true})
 	g := &items{notes: n}
 	first := 0
 	for k := range declared {
 		declared[k].First = first
 		first += len(declared[k].Bins)
-		*n.Source(ijon.FirstItem + ijon.ID(k)) = feedback.Source{Verb: declared[k].Kind}
+		*n.Source(probe.FirstItem + probe.ID(k)) = feedback.Source{Verb: declared[k].Kind}
 		g.add(&declared[k])
 	}
 	return g
@@ -88,7 +88,7 @@ func declaredItems(declared ...ijon.Item) *items {
 
 // hit is a run that hits a bin n times.
 func hit(g *items, bin, n uint64) {
-	newsOf(g, ijon.Bins, ijon.Touch{ID: ijon.FirstItem, Element: bin, Value: n})
+	newsOf(g, probe.Bins, probe.Touch{ID: probe.FirstItem, Element: bin, Value: n})
 }
 
 // TestHolesAreDrawnByWeight covers all but one bin of a cross that weighs five
@@ -137,7 +137,7 @@ func TestTowardsIsTheRarestOfTheNearest(t *testing.T) {
 	g := declaredItems(testItems()[0])
 	a := newArchive(g.notes, g)
 	for bin, visits := range map[int]int{0: 50, 1: 20, 2: 7} { // 0*0, 0*1, 1*0
-		a.learn(ijon.Touch{ID: ijon.FirstItem, Element: uint64(binElements + bin)}, nil)
+		a.learn(probe.Touch{ID: probe.FirstItem, Element: uint64(binElements + bin)}, nil)
 		a.cells[len(a.cells)-1].visits = visits
 	}
 	for bin := range uint64(5) {
@@ -156,9 +156,9 @@ func TestTowardsIsTheRarestOfTheNearest(t *testing.T) {
 func TestOnlyWhatHasTheGoalGuides(t *testing.T) {
 	spec := clusterSpec("with a goal", false)
 	spec.Goal = "depth"
-	ijon.DeclareGroup(spec)
+	probe.DeclareGroup(spec)
 	g := newItems(newNotes(feedback.NewNotes("depth"), channels{channelArchive: true}))
-	for _, i := range ijon.Items() {
+	for _, i := range probe.Items() {
 		first := g.bins[i.First]
 		if want := i.Goal == "depth" && first.cell; (first.hole > 0) != want {
 			t.Errorf("%s %s.%s of goal %q: hole %d", i.Kind, i.Group, i.Name, i.Goal, first.hole)
@@ -179,7 +179,7 @@ func TestPairsAreCellsWhereNothingIsDeclared(t *testing.T) {
 		g := &items{notes: n, declared: c.declared}
 		a := newArchive(n, g)
 		a.pairs, a.prefix = c.pairs, func(in []byte, _ int) []byte { return in }
-		if got := newsOf(a, ijon.Pairs, ijon.Touch{Element: 1}); got != c.cells {
+		if got := newsOf(a, probe.Pairs, probe.Touch{Element: 1}); got != c.cells {
 			t.Errorf("%+v: %d cells", c, got)
 		}
 	}

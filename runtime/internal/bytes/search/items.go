@@ -3,8 +3,8 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -38,16 +38,16 @@ func newItems(n *notes) *items {
 
 // load takes up the items that have been declared since.
 func (l *items) load() {
-	all := ijon.Items()
+	all := probe.Items()
 	for n := len(l.all); n < len(all); n++ {
 		l.add(&all[n])
 	}
 }
 
-func (l *items) add(declared *ijon.Item) {
+func (l *items) add(declared *probe.Item) {
 	i := newItem(len(l.all), declared)
 	for k := range declared.Bins {
-		b := bin{item: int32(len(l.all)), wanted: declared.Bins[k].Kind == ijon.Wanted}
+		b := bin{item: int32(len(l.all)), wanted: declared.Bins[k].Kind == probe.Wanted}
 		b.cell = b.wanted && feedback.IsSituation(i.kind)
 		if b.cell && !l.notes.Muted(i.id) {
 			l.declared = true
@@ -74,7 +74,7 @@ func (l *items) bin(number uint64) *bin {
 // never hit. What a muted item reports is remembered and is no news, and so are
 // bins that need no hit, and those that the archive looks after.
 func (l *items) look(f *feedback.Run, n *news) {
-	touches := f.Maps[ijon.Bins]
+	touches := f.Maps[probe.Bins]
 	for i := range touches {
 		t := &touches[i]
 		b := l.bin(t.Element)
@@ -93,7 +93,7 @@ func (l *items) look(f *feedback.Run, n *news) {
 	}
 }
 
-func (l *items) learn(t ijon.Touch, _ *entry) {
+func (l *items) learn(t probe.Touch, _ *entry) {
 	b := l.bin(t.Element)
 	if b.seen {
 		return
@@ -104,8 +104,8 @@ func (l *items) learn(t ijon.Touch, _ *entry) {
 	}
 }
 
-func (l *items) ignore(m ijon.Map, t ijon.Touch) {
-	if m == ijon.Bins {
+func (l *items) ignore(m probe.Map, t probe.Touch) {
+	if m == probe.Bins {
 		l.learn(t, nil)
 	}
 }

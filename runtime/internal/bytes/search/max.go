@@ -3,9 +3,9 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -21,7 +21,7 @@ func newMaxima(n *notes) *maxima { return &maxima{of: make(map[uint64]int), note
 // A slotBest is the best value of a slot, and the input of the run that reached
 // it.
 type slotBest struct {
-	id     ijon.ID
+	id     probe.ID
 	by     uint64
 	value  uint64
 	from   *entry
@@ -31,13 +31,13 @@ type slotBest struct {
 	retired bool // the clause until was true: it guides no more
 }
 
-func (m *maxima) better(t ijon.Touch) bool {
+func (m *maxima) better(t probe.Touch) bool {
 	i, ok := m.of[feedback.SlotKey(t)]
 	return !ok || !m.slots[i].retired && (t.Value > m.slots[i].value || t.Retired)
 }
 
 func (m *maxima) look(f *feedback.Run, n *news) {
-	for _, t := range f.Maps[ijon.Slots] {
+	for _, t := range f.Maps[probe.Slots] {
 		switch {
 		case !m.better(t):
 		case m.notes.Muted(t.ID):
@@ -48,7 +48,7 @@ func (m *maxima) look(f *feedback.Run, n *news) {
 	}
 }
 
-func (m *maxima) learn(t ijon.Touch, from *entry) {
+func (m *maxima) learn(t probe.Touch, from *entry) {
 	i, ok := m.of[feedback.SlotKey(t)]
 	if !ok {
 		i = len(m.slots)
@@ -64,8 +64,8 @@ func (m *maxima) learn(t ijon.Touch, from *entry) {
 	m.notes.admit(channelMax, t.ID)
 }
 
-func (m *maxima) ignore(of ijon.Map, t ijon.Touch) {
-	if of == ijon.Slots && m.better(t) {
+func (m *maxima) ignore(of probe.Map, t probe.Touch) {
+	if of == probe.Slots && m.better(t) {
 		m.learn(t, nil)
 	}
 }

@@ -3,8 +3,8 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A move is an event that has given a point of a cross another value. The search does not know
@@ -37,7 +37,7 @@ func (m *moves) add(r *mutate.RNG, event []byte) {
 // so it shows some of its moves, and a few events that were none.
 func (s *search) learnMoves(c *candidate) {
 	l, f := s.seen.items, &s.Feedback
-	for _, t := range f.Maps[ijon.Bins] {
+	for _, t := range f.Maps[probe.Bins] {
 		event := int(t.Event)
 		if event+1 < f.Known || !f.During(&t) {
 			continue

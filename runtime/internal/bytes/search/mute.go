@@ -5,8 +5,8 @@ package search
 import (
 	"cmp"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 const (
@@ -23,38 +23,38 @@ type notes struct {
 	aimed    bool     // the search has a goal, and all that has it leads to cells
 	ancestry ancestry
 
-	run      uint64                // the number of inputs that the search has made
-	admitted map[ijon.ID]admission // in this window
-	warm     bool                  // the first window is over
+	run      uint64                 // the number of inputs that the search has made
+	admitted map[probe.ID]admission // in this window
+	warm     bool                   // the first window is over
 }
 
 // An admission counts the runs that were new because of an annotation.
 type admission struct{ runs, latest uint64 }
 
 func newNotes(shared *feedback.Notes, guides channels) *notes {
-	n := &notes{Notes: shared, guides: guides, admitted: map[ijon.ID]admission{}}
+	n := &notes{Notes: shared, guides: guides, admitted: map[probe.ID]admission{}}
 	n.ancestry.init()
 	shared.Guides = n.guided
 	return n
 }
 
 // guided reports whether a channel in which the annotation is seen guides.
-func (n *notes) guided(id ijon.ID) bool {
+func (n *notes) guided(id probe.ID) bool {
 	switch g := &n.guides; {
-	case id == ijon.EdgesID:
+	case id == probe.EdgesID:
 		return g[channelEdges]
-	case id > ijon.EdgesID:
+	case id > probe.EdgesID:
 		return g[channelBins] || g[channelArchive]
 	}
-	switch ijon.Verb(n.Source(id).Verb) {
-	case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
+	switch probe.Verb(n.Source(id).Verb) {
+	case probe.VerbSet, probe.VerbInc, probe.VerbState:
 		return n.guides[channelSet] || n.guides[channelArchive]
 	}
 	return n.guides[channelMax]
 }
 
 // value notes a value of a set that has not been seen before.
-func (n *notes) value(id ijon.ID) {
+func (n *notes) value(id probe.ID) {
 	s := n.Source(id)
 	s.Values++
 	if s.Values > cmp.Or(s.Cap, maxValues) && (n.guides[channelSet] || n.guides[channelArchive]) {
@@ -63,7 +63,7 @@ func (n *notes) value(id ijon.ID) {
 }
 
 // admit notes that the run in hand is new in a channel because of the annotation.
-func (n *notes) admit(channel int, id ijon.ID) {
+func (n *notes) admit(channel int, id probe.ID) {
 	if !n.guides[channel] {
 		return
 	}
@@ -82,7 +82,7 @@ func (n *notes) begin() {
 	}
 	for id, a := range n.admitted {
 		loud := n.warm && a.runs > muteWindow/muteShare
-		if loud || id >= ijon.FirstItem {
+		if loud || id >= probe.FirstItem {
 			n.Source(id).Muted = loud
 		}
 		n.admitted[id] = admission{latest: a.latest}

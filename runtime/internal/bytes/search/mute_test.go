@@ -6,13 +6,13 @@ import (
 	"reflect"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-var loudMax, quietMax = ijon.Declare(ijon.VerbMax, "loud max"), ijon.Declare(ijon.VerbMax, "quiet max")
+var loudMax, quietMax = probe.Declare(probe.VerbMax, "loud max"), probe.Declare(probe.VerbMax, "quiet max")
 
 // TestWhatAdmitsOverAQuarterIsMuted lets one annotation admit every third
 // run and another every fifth; the first window is not judged.
@@ -65,7 +65,7 @@ func TestWhatDoesNotGuideIsNotMuted(t *testing.T) {
 }
 
 func TestACapIsOfTheAnnotation(t *testing.T) {
-	few := ijon.Declare(ijon.VerbSet, t.Name())
+	few := probe.Declare(probe.VerbSet, t.Name())
 	n := newNotes(feedback.NewNotes(""), channels{channelSet: true})
 	n.Source(few).Cap = 2
 	for i := 1; i <= 3; i++ {
@@ -77,16 +77,16 @@ func TestACapIsOfTheAnnotation(t *testing.T) {
 }
 
 func TestWhatObservesNeverGuides(t *testing.T) {
-	max := ijon.Declare(ijon.VerbMax, t.Name())
+	max := probe.Declare(probe.VerbMax, t.Name())
 	cover := declareCover(t)
 	n := newNotes(feedback.NewNotes(""), channels{channelSet: true, channelMax: true, channelBins: true})
 	s := newSeen(0, n)
 	n.Source(max).Observe = true
-	if newsOf(s.max, ijon.Slots, ijon.Touch{ID: max, Value: 5}) != 0 || s.max.slots[0].value != 5 {
+	if newsOf(s.max, probe.Slots, probe.Touch{ID: max, Value: 5}) != 0 || s.max.slots[0].value != 5 {
 		t.Error("a max that observes is news, or is forgotten")
 	}
 	n.Source(cover.ID).Observe = true
-	if newsOf(s.items, ijon.Bins, cover) != 0 || !s.items.bin(cover.Element).seen {
+	if newsOf(s.items, probe.Bins, cover) != 0 || !s.items.bin(cover.Element).seen {
 		t.Error("a cover that observes is news, or is forgotten")
 	}
 	if n.MutedNames() != nil {
@@ -96,7 +96,7 @@ func TestWhatObservesNeverGuides(t *testing.T) {
 
 // newsOf is how much is new in a run that has touched this of a map. It is then
 // known.
-func newsOf(c channel, m ijon.Map, touches ...ijon.Touch) int {
+func newsOf(c channel, m probe.Map, touches ...probe.Touch) int {
 	f := &feedback.Run{Units: 1}
 	f.Maps[m] = touches
 	var n news
@@ -108,29 +108,29 @@ func newsOf(c channel, m ijon.Map, touches ...ijon.Touch) int {
 }
 
 // declareCover declares a cover of the test's name, and touches it.
-func declareCover(t *testing.T) ijon.Touch {
-	ijon.Declare(ijon.VerbCover, t.Name())
+func declareCover(t *testing.T) probe.Touch {
+	probe.Declare(probe.VerbCover, t.Name())
 	return touchOf(t, t.Name(), "hit")
 }
 
 // touchOf is the touch of a bin of the item of that name.
-func touchOf(t *testing.T, name, bin string) ijon.Touch {
+func touchOf(t *testing.T, name, bin string) probe.Touch {
 	t.Helper()
-	for n, i := range ijon.Items() {
+	for n, i := range probe.Items() {
 		for k, b := range i.Bins {
 			if i.Name == name && b.Name == bin {
-				return ijon.Touch{Element: uint64(i.First + k), ID: ijon.FirstItem + ijon.ID(n)}
+				return probe.Touch{Element: uint64(i.First + k), ID: probe.FirstItem + probe.ID(n)}
 			}
 		}
 	}
 	t.Fatalf("no bin %s of %s", bin, name)
-	return ijon.Touch{}
+	return probe.Touch{}
 }
 
 func TestARetiredSlotGuidesNoMore(t *testing.T) {
 	s := newSeen(0, newNotes(feedback.NewNotes(""), channels{channelMax: true}))
 	news := func(value uint64, retired bool) int {
-		return newsOf(s.max, ijon.Slots, ijon.Touch{ID: quietMax, Value: value, Retired: retired})
+		return newsOf(s.max, probe.Slots, probe.Touch{ID: quietMax, Value: value, Retired: retired})
 	}
 	if news(5, false) != 1 || news(4, false) != 0 || s.max.pick(mutate.NewRNG(testseed.Of(1), 0, 0)) == nil {
 		t.Error("a slot does not guide")
@@ -144,14 +144,14 @@ func TestARetiredSlotGuidesNoMore(t *testing.T) {
 }
 
 func TestMaybeWantsBothOutcomes(t *testing.T) {
-	ijon.Declare(ijon.VerbMaybe, t.Name())
+	probe.Declare(probe.VerbMaybe, t.Name())
 	g := newItems(newNotes(feedback.NewNotes(""), channels{channelBins: true}))
 	yes, no := touchOf(t, t.Name(), "true"), touchOf(t, t.Name(), "false")
 	for i, run := range []struct {
-		bins []ijon.Touch
+		bins []probe.Touch
 		news int
-	}{{[]ijon.Touch{yes}, 1}, {[]ijon.Touch{yes}, 0}, {[]ijon.Touch{yes, no}, 1}} {
-		if got := newsOf(g, ijon.Bins, run.bins...); got != run.news {
+	}{{[]probe.Touch{yes}, 1}, {[]probe.Touch{yes}, 0}, {[]probe.Touch{yes, no}, 1}} {
+		if got := newsOf(g, probe.Bins, run.bins...); got != run.news {
 			t.Errorf("run %d: %d news, want %d", i, got, run.news)
 		}
 	}
@@ -159,9 +159,9 @@ func TestMaybeWantsBothOutcomes(t *testing.T) {
 
 // TestInfoIsNoNews has a sometimes that was never true.
 func TestInfoIsNoNews(t *testing.T) {
-	ijon.Declare(ijon.VerbSometimes, t.Name())
+	probe.Declare(probe.VerbSometimes, t.Name())
 	g := newItems(newNotes(feedback.NewNotes(""), channels{channelBins: true}))
-	if newsOf(g, ijon.Bins, touchOf(t, t.Name(), "evaluated")) != 0 {
+	if newsOf(g, probe.Bins, touchOf(t, t.Name(), "evaluated")) != 0 {
 		t.Error("that a property was evaluated is news")
 	}
 }

@@ -3,8 +3,8 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -29,7 +29,7 @@ const openingEvents = 200000
 
 // newOpening returns one that is over if the search is guided at once. So is a process that
 // takes the place of another one: if they die often, none would get any further.
-func newOpening(config wire.Config, l ijon.Layout, counters int) opening {
+func newOpening(config wire.Config, l probe.Layout, counters int) opening {
 	o := opening{runs: uint64(l.Random)}
 	if config.Goal == "" && l.Random == 0 && l.Record > 0 {
 		o.events = openingEvents

@@ -7,12 +7,12 @@ import (
 	"reflect"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // inputsOf returns a search of the cluster, and a checksum of each input that it has run.
-func inputsOf(t *testing.T, config wire.Config, l ijon.Layout) (c *campaign, inputs []uint32) {
+func inputsOf(t *testing.T, config wire.Config, l probe.Layout) (c *campaign, inputs []uint32) {
 	t.Helper()
 	config.Seed, config.MaxLen = 1, 8000
 	c = conductWith(t, t, config, l, func(t *testing.T, in []byte) {
@@ -60,7 +60,7 @@ func TestWhenGuidanceBegins(t *testing.T) {
 	asking.Random = 30
 	for _, test := range []struct {
 		name   string
-		layout ijon.Layout
+		layout probe.Layout
 		config wire.Config
 		guided bool
 	}{
@@ -68,7 +68,7 @@ func TestWhenGuidanceBegins(t *testing.T) {
 		{"after it", clusterLayout, wire.Config{Events: 2 * openingEvents}, true},
 		{"at once", clusterLayout, wire.Config{Execs: 30, AtOnce: true}, true},
 		{"after a process has died", clusterLayout, wire.Config{Execs: 30, Restarts: 1}, true},
-		{"on plain bytes", ijon.Layout{}, wire.Config{Execs: 30}, true},
+		{"on plain bytes", probe.Layout{}, wire.Config{Execs: 30}, true},
 		{"in the runs that a harness asks for", asking, wire.Config{Execs: 30}, false},
 		{"after those", asking, wire.Config{Execs: 60}, true},
 	} {

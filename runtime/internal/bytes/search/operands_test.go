@@ -8,15 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var (
-	codeOf = ijon.Declare(ijon.VerbCmp, "code")
-	wordOf = ijon.Declare(ijon.VerbStrDist, "word")
-	yearOf = ijon.Declare(ijon.VerbDist, "year")
+	codeOf = probe.Declare(probe.VerbCmp, "code")
+	wordOf = probe.Declare(probe.VerbStrDist, "word")
+	yearOf = probe.Declare(probe.VerbDist, "year")
 )
 
 // safe opens for a code of 64 bits, a year in digits and a word, one after the
@@ -27,7 +27,7 @@ func safe(_ *testing.T, in []byte) {
 		return
 	}
 	v := binary.BigEndian.Uint64(in)
-	ijon.Cmp(codeOf, 0, v, code)
+	probe.Cmp(codeOf, 0, v, code)
 	if v != code {
 		return
 	}
@@ -35,17 +35,17 @@ func safe(_ *testing.T, in []byte) {
 	if err != nil {
 		return
 	}
-	ijon.DistUint(yearOf, 0, n, year)
+	probe.DistUint(yearOf, 0, n, year)
 	if n != year {
 		return
 	}
-	ijon.StrDist(wordOf, 0, string(in[12:]), word)
+	probe.StrDist(wordOf, 0, string(in[12:]), word)
 	if strings.HasPrefix(string(in[12:]), word) {
-		ijon.Violated("opened")
+		probe.Violated("opened")
 	}
 }
 
-var orderLayout = ijon.Layout{Header: 4, Record: 6, Kinds: []ijon.Kind{{Name: "set", Weight: 1}, {Name: "buy", Weight: 1}}}
+var orderLayout = probe.Layout{Header: 4, Record: 6, Kinds: []probe.Kind{{Name: "set", Weight: 1}, {Name: "buy", Weight: 1}}}
 
 // shop sells to the first customer who pays the right price, which the header
 // and an event of kind set have a part in.
@@ -58,17 +58,17 @@ func shop(_ *testing.T, in []byte) {
 		pays := uint64(binary.LittleEndian.Uint32(in[1:]))
 		if in[0]%2 == 0 {
 			price += uint64(in[1])
-		} else if ijon.Cmp(codeOf, 0, pays, price); pays == price {
-			ijon.Violated("sold")
+		} else if probe.Cmp(codeOf, 0, pays, price); pays == price {
+			probe.Violated("sold")
 			return
 		}
-		ijon.Step()
+		probe.Step()
 	}
 }
 
 // blind makes mutants without what annotations have compared.
 func blind(s *search) {
-	s.maker = mutate.New(s.rng, ijon.Declared(), s.Config.MaxLen, mutate.Vocabulary{})
+	s.maker = mutate.New(s.rng, probe.Declared(), s.Config.MaxLen, mutate.Vocabulary{})
 }
 
 // TestComparisonsAreMadeTrue gives two searches the same number of runs. One
@@ -80,10 +80,10 @@ func blind(s *search) {
 func TestComparisonsAreMadeTrue(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		layout ijon.Layout
+		layout probe.Layout
 		fn     func(*testing.T, []byte)
 		execs  uint64
-	}{{"safe", ijon.Layout{}, safe, 40000}, {"shop", orderLayout, shop, 3000}} {
+	}{{"safe", probe.Layout{}, safe, 40000}, {"shop", orderLayout, shop, 3000}} {
 		const mostMisses = 3
 		for seed, misses := uint64(1), uint64(0); seed <= seeds()+misses; seed++ {
 			config := wire.Config{Seed: seed, Execs: c.execs, MaxLen: 400, Feedback: []string{"max"}}

@@ -5,7 +5,7 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -43,7 +43,7 @@ func TestMovesAreTheEventsThatLeadThere(t *testing.T) {
 	c := simulate(t, new(simulation), withGoal)
 	cuts, all := 0, 0
 	for _, i := range c.search.seen.items.all {
-		if declared := ijon.Items()[i.id-ijon.FirstItem]; declared.Group != "guiding" || declared.Name != "logs" {
+		if declared := probe.Items()[i.id-probe.FirstItem]; declared.Group != "guiding" || declared.Name != "logs" {
 			continue
 		}
 		for events := i.moves[coordinate{axis: 3, value: 3}].events; len(events) > 0; events = events[2:] {

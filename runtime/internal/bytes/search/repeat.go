@@ -5,9 +5,9 @@ package search
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A repeater raises the values that accumulate in a schedule, such as a term or the length of a
@@ -27,7 +27,7 @@ type repeater struct {
 
 // records are those of one slot, by length.
 type records struct {
-	id      ijon.ID
+	id      probe.ID
 	within  [recordLengths]record // the best value in at most shortestRecord<<i events; unset if a shorter one is as good
 	spent   float64
 	retired bool
@@ -61,7 +61,7 @@ const (
 // see notes the records that the run in hand has set.
 func (r *repeater) see(c *candidate, f *feedback.Run) {
 	var run *recordRun
-	for _, t := range f.Maps[ijon.Slots] {
+	for _, t := range f.Maps[probe.Slots] {
 		slot := r.of[feedback.SlotKey(t)]
 		if slot == nil {
 			slot = &records{id: t.ID}
@@ -78,7 +78,7 @@ func (r *repeater) see(c *candidate, f *feedback.Run) {
 }
 
 // beaten returns the index of the record that a value beats, or -1.
-func (s *records) beaten(t ijon.Touch) int {
+func (s *records) beaten(t probe.Touch) int {
 	for k := range s.within {
 		if t.Value <= s.within[k].value {
 			break

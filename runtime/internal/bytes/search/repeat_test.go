@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -14,7 +14,7 @@ import (
 // drain it, so extending the best run at random gains one step in as many runs.
 func TestRepeatClimbs(t *testing.T) {
 	const longest = 1600
-	layout := ijon.Layout{Header: 1, Record: 2, Kinds: []ijon.Kind{{Name: "tick", Weight: 1}}, Lengths: []int{100, longest}}
+	layout := probe.Layout{Header: 1, Record: 2, Kinds: []probe.Kind{{Name: "tick", Weight: 1}}, Lengths: []int{100, longest}}
 	for name, sampled := range map[string]func(adds bool) bool{
 		"sampled as it grows":      func(adds bool) bool { return adds },
 		"sampled as it is drained": func(adds bool) bool { return !adds },
@@ -26,12 +26,12 @@ func TestRepeatClimbs(t *testing.T) {
 				for at := layout.Header; at+layout.Record <= len(in); at += layout.Record {
 					adds := in[at+1] == 7
 					if sampled(adds) {
-						ijon.MaxUint(depth, 0, queue)
+						probe.MaxUint(depth, 0, queue)
 					}
 					if queue++; !adds {
 						queue = 0
 					}
-					ijon.Step()
+					probe.Step()
 				}
 			})
 			if len(c.Last.Best) != 1 {
@@ -64,7 +64,7 @@ func TestRecordsByLength(t *testing.T) {
 		{value: 95, event: 20, want: 0},
 		{value: 99, event: shortestRecord<<(recordLengths-1) + 1, want: -1},
 	} {
-		k := s.beaten(ijon.Touch{Value: step.value, Event: step.event})
+		k := s.beaten(probe.Touch{Value: step.value, Event: step.event})
 		if k != step.want {
 			t.Fatalf("%d in event %d beats record %d, want %d", step.value, step.event, k, step.want)
 		}

@@ -3,8 +3,8 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
@@ -51,9 +51,9 @@ func New(w *worker.Worker) (worker.Driver, error) {
 	s.now.Input = make([]byte, 0, wire.MaxInput+layout.Header+layout.Record)
 	s.notes = newNotes(w.Notes, guides)
 	s.notes.aimed = aimed
-	s.seen = newSeen(len(ijon.Counters()), s.notes)
+	s.seen = newSeen(len(probe.Counters()), s.notes)
 	if aimed {
-		s.seen.edges.aimAt(ijon.ChangedCounters())
+		s.seen.edges.aimAt(probe.ChangedCounters())
 	}
 	a := s.seen.archive
 	a.limit, a.prefix, a.pairs = s.maker.Limit(), s.maker.Prefix, pairs
@@ -70,9 +70,9 @@ func New(w *worker.Worker) (worker.Driver, error) {
 	if s.probing() {
 		a.rivals = probeRivals
 	}
-	ijon.Run{}.NotePairs(a.paired())
+	probe.Run{}.NotePairs(a.paired())
 	if guides.any() {
-		s.opening = newOpening(config, layout, len(ijon.Counters()))
+		s.opening = newOpening(config, layout, len(probe.Counters()))
 	}
 	s.arms = newArms(guides, shares)
 	s.sizes, s.lengths = s.chooseLengths(layout)
@@ -109,8 +109,8 @@ func (s *search) Choose() *worker.Attempt {
 		}
 	}
 	c.Causes = s.notes.ancestry.causes
-	ijon.Run{}.NoteOperands(c.Again || c.Imported || c.back != nil)
-	ijon.Run{}.Hurry(c.hasty)
+	probe.Run{}.NoteOperands(c.Again || c.Imported || c.back != nil)
+	probe.Run{}.Hurry(c.hasty)
 	return &c.Attempt
 }
 

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 	"github.com/ijongo/ijongo/runtime/internal/common/testworker"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
@@ -32,28 +32,28 @@ func idle(counters int) *search {
 }
 
 // conduct runs a whole search, which is guided from its first run on.
-func conduct(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte)) *campaign {
+func conduct(t testing.TB, host *testing.T, config wire.Config, l probe.Layout, fn func(*testing.T, []byte)) *campaign {
 	t.Helper()
 	return conductAs(t, host, config, l, fn, func(*search) {})
 }
 
 // conductAs is conduct of a search that tune changes before it begins.
-func conductAs(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
+func conductAs(t testing.TB, host *testing.T, config wire.Config, l probe.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
 	t.Helper()
 	config.AtOnce = true
 	return conductWith(t, host, config, l, fn, tune)
 }
 
 // conductWith changes nothing in the configuration but for the shift of its seed.
-func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
+func conductWith(t testing.TB, host *testing.T, config wire.Config, l probe.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
 	t.Helper()
 	return conductIn(t, host, config, l, fn, tune, nil)
 }
 
 // conductIn is conductWith for a search that counts its runs in cover.
-func conductIn(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search), cover *wire.Coverage) *campaign {
+func conductIn(t testing.TB, host *testing.T, config wire.Config, l probe.Layout, fn func(*testing.T, []byte), tune func(*search), cover *wire.Coverage) *campaign {
 	t.Helper()
-	ijon.Schedule(l)
+	probe.Schedule(l)
 	c := new(campaign)
 	c.Messages = testworker.Run(t, host, fn, worker.Engine{NewDriver: func(w *worker.Worker) (worker.Driver, error) {
 		d, err := New(w)
@@ -75,7 +75,7 @@ func seeds() uint64 {
 	return 3
 }
 
-var depth = ijon.Declare(ijon.VerbMax, "depth")
+var depth = probe.Declare(probe.VerbMax, "depth")
 
 // maze violates an oracle when the input opens with the secret; the max
 // annotation tells how far it got.
@@ -85,9 +85,9 @@ func maze(_ *testing.T, in []byte) {
 	for n < len(in) && n < len(secret) && in[n] == secret[n] {
 		n++
 	}
-	ijon.MaxInt(depth, 0, int64(n))
+	probe.MaxInt(depth, 0, int64(n))
 	if n == len(secret) {
-		ijon.Violated("never quorum")
+		probe.Violated("never quorum")
 	}
 }
 
@@ -97,11 +97,11 @@ func TestMaxFindsWhatRandomDoesNot_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	for seed := uint64(1); seed <= seeds(); seed++ {
 		config := wire.Config{Seed: seed, Execs: 500000, MaxLen: 64}
-		if c := conduct(t, t, config, ijon.Layout{}, maze); len(c.Failures) != 0 {
+		if c := conduct(t, t, config, probe.Layout{}, maze); len(c.Failures) != 0 {
 			t.Errorf("seed %d: random found it", seed)
 		}
 		config.Feedback = []string{"max"}
-		c := conduct(t, t, config, ijon.Layout{}, maze)
+		c := conduct(t, t, config, probe.Layout{}, maze)
 		if len(c.Failures) != 1 || c.Failures[0].Key != "never quorum" || c.Failures[0].Ending != wire.Violated {
 			t.Errorf("seed %d: max found %v in %d runs; best %v", seed, c.Failures, c.Last.Execs, c.Last.Best)
 			continue
@@ -110,9 +110,9 @@ func TestMaxFindsWhatRandomDoesNot_Slow(t *testing.T) {
 	}
 }
 
-var walkLayout = ijon.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "east", Weight: 1}, {Name: "west", Weight: 1}, {Name: "wait", Weight: 1}}}
+var walkLayout = probe.Layout{Record: 2, Kinds: []probe.Kind{{Name: "east", Weight: 1}, {Name: "west", Weight: 1}, {Name: "wait", Weight: 1}}}
 
-var walkAt = ijon.Declare(ijon.VerbSet, "at")
+var walkAt = probe.Declare(probe.VerbSet, "at")
 
 // walk is a way on which any mistake leads back to the start: step n must be
 // the kind n mod 2 with an operand below 200. Each place is a situation.
@@ -127,10 +127,10 @@ func walk(_ *testing.T, in []byte) {
 		default:
 			at = 0
 		}
-		ijon.Set(walkAt, ijon.HashInt(ijon.Hash, int64(at)))
-		ijon.Step()
+		probe.Set(walkAt, probe.HashInt(probe.Hash, int64(at)))
+		probe.Step()
 		if at == goal {
-			ijon.Violated("arrived")
+			probe.Violated("arrived")
 			return
 		}
 	}
@@ -154,18 +154,18 @@ func TestArchiveFindsWhatRandomDoesNot(t *testing.T) {
 	}
 }
 
-var phaseOf, countOf = ijon.Declare(ijon.VerbSet, "phase"), ijon.Declare(ijon.VerbInc, "count")
+var phaseOf, countOf = probe.Declare(probe.VerbSet, "phase"), probe.Declare(probe.VerbInc, "count")
 
 // machine has something for every channel.
 func machine(_ *testing.T, in []byte) {
 	sum := 0
 	for ; len(in) >= 2; in = in[2:] {
 		sum = (sum*3 + int(in[1])) % 50
-		ijon.Set(phaseOf, ijon.HashInt(ijon.Hash, int64(sum%7)))
-		ijon.Set(walkAt, ijon.HashInt(ijon.Hash, int64(in[0]%5)))
-		ijon.Inc(countOf, ijon.HashInt(ijon.Hash, int64(sum)))
-		ijon.MaxInt(depth, 0, int64(sum))
-		ijon.Step()
+		probe.Set(phaseOf, probe.HashInt(probe.Hash, int64(sum%7)))
+		probe.Set(walkAt, probe.HashInt(probe.Hash, int64(in[0]%5)))
+		probe.Inc(countOf, probe.HashInt(probe.Hash, int64(sum)))
+		probe.MaxInt(depth, 0, int64(sum))
+		probe.Step()
 	}
 }
 
@@ -179,7 +179,7 @@ func TestASearchTowardsHolesIsReproducible(t *testing.T) {
 	reproduce(t, clusterLayout, guided)
 }
 
-func reproduce(t *testing.T, l ijon.Layout, fn func(*testing.T, []byte)) {
+func reproduce(t *testing.T, l probe.Layout, fn func(*testing.T, []byte)) {
 	var names [2][]string
 	var stats [2]*wire.Stats
 	for i := range names {
@@ -228,7 +228,7 @@ func TestEveryDeclaredCellCanBeReached(t *testing.T) {
 	reachAll(t, clusterLayout, guided)
 }
 
-func reachAll(t *testing.T, l ijon.Layout, fn func(*testing.T, []byte)) {
+func reachAll(t *testing.T, l probe.Layout, fn func(*testing.T, []byte)) {
 	c := conduct(t, t, wire.Config{Seed: 3, Execs: 3000, MaxLen: 6000, Feedback: everyChannel}, l, fn)
 	archive := c.search.seen.archive
 	reached := 0
@@ -237,12 +237,12 @@ func reachAll(t *testing.T, l ijon.Layout, fn func(*testing.T, []byte)) {
 			continue
 		}
 		input := archive.cells[i-1].input
-		ijon.Begin(0)
+		probe.Begin(0)
 		fn(t, input)
-		ijon.End()
+		probe.End()
 		var f feedback.Run
 		f.Read(nil)
-		archive.each(&f, func(at int, _ *ijon.Touch) {
+		archive.each(&f, func(at int, _ *probe.Touch) {
 			if at == element {
 				reached++
 			}
@@ -267,9 +267,9 @@ func TestWithoutFeedbackNothingIsKept(t *testing.T) {
 
 func TestKeepOnReportsEachKeyOnce(t *testing.T) {
 	config := wire.Config{Seed: 1, Execs: 2000, MaxLen: 32, KeepOn: true}
-	c := conduct(t, t, config, ijon.Layout{}, func(_ *testing.T, in []byte) {
+	c := conduct(t, t, config, probe.Layout{}, func(_ *testing.T, in []byte) {
 		if len(in) > 0 {
-			ijon.Violated("remainder " + string('0'+in[0]%3))
+			probe.Violated("remainder " + string('0'+in[0]%3))
 		}
 	})
 	if len(c.Failures) != 3 || c.Last.Execs != 2000 {
@@ -280,9 +280,9 @@ func TestKeepOnReportsEachKeyOnce(t *testing.T) {
 // TestAFailureIsReportedAtOnce: the campaign looks whether it comes again.
 func TestAFailureIsReportedAtOnce(t *testing.T) {
 	n := 0
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5, MaxLen: 32}, ijon.Layout{}, func(*testing.T, []byte) {
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5, MaxLen: 32}, probe.Layout{}, func(*testing.T, []byte) {
 		if n++; n == 5 {
-			ijon.Violated("once")
+			probe.Violated("once")
 		}
 	})
 	if len(c.Failures) != 1 || c.Failures[0].Key != "once" {
@@ -297,12 +297,12 @@ func TestAFailureIsReportedAtOnce(t *testing.T) {
 // not: inputs of the first are not kept, and it is named.
 func TestUnstableIsNamed(t *testing.T) {
 	n := 0
-	luck := ijon.Declare(ijon.VerbSet, "luck")
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: []string{"set"}}, ijon.Layout{}, func(_ *testing.T, in []byte) {
+	luck := probe.Declare(probe.VerbSet, "luck")
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: []string{"set"}}, probe.Layout{}, func(_ *testing.T, in []byte) {
 		if n++; n%10 == 0 {
-			ijon.Set(luck, uint64(n/10))
+			probe.Set(luck, uint64(n/10))
 		}
-		ijon.Set(walkAt, uint64(len(in)/4))
+		probe.Set(walkAt, uint64(len(in)/4))
 	})
 	if c.Last.Equal == c.Last.Checked || len(c.Last.Unstable) == 0 || c.Last.Unstable[0] != "set luck" {
 		t.Errorf("%+v", c.Last)
@@ -314,10 +314,10 @@ func TestUnstableIsNamed(t *testing.T) {
 
 // TestALoudAnnotationIsMuted has a set with ever new values beside a quiet one.
 func TestALoudAnnotationIsMuted(t *testing.T) {
-	loud := ijon.Declare(ijon.VerbSet, "loud")
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5000, MaxLen: 64, Feedback: []string{"set"}}, ijon.Layout{}, func(_ *testing.T, in []byte) {
-		ijon.Set(loud, ijon.HashString(ijon.Hash, string(in)))
-		ijon.Set(walkAt, uint64(len(in)/4))
+	loud := probe.Declare(probe.VerbSet, "loud")
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5000, MaxLen: 64, Feedback: []string{"set"}}, probe.Layout{}, func(_ *testing.T, in []byte) {
+		probe.Set(loud, probe.HashString(probe.Hash, string(in)))
+		probe.Set(walkAt, uint64(len(in)/4))
 	})
 	if !reflect.DeepEqual(c.Last.Muted, []string{"set loud"}) || c.Last.Corpus > maxValues+20 {
 		t.Errorf("muted %v, %d entries", c.Last.Muted, c.Last.Corpus)
@@ -326,7 +326,7 @@ func TestALoudAnnotationIsMuted(t *testing.T) {
 
 func TestAnUnusableCorpusFolderIsAnError(t *testing.T) {
 	dir := t.TempDir()
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5000, MaxLen: 64, Feedback: []string{"set"}, Corpus: dir, Queue: "w0"}, ijon.Layout{}, func(_ *testing.T, in []byte) {
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 5000, MaxLen: 64, Feedback: []string{"set"}, Corpus: dir, Queue: "w0"}, probe.Layout{}, func(_ *testing.T, in []byte) {
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
 		}
@@ -343,14 +343,14 @@ func TestAnOracleIsGroupedByState_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	const maxStates = 16 // that a worker reports of one oracle
 	config := wire.Config{Seed: 1, Execs: 5000 * seeds(), MaxLen: 64, KeepOn: true}
-	c := conduct(t, t, config, ijon.Layout{}, func(_ *testing.T, in []byte) {
+	c := conduct(t, t, config, probe.Layout{}, func(_ *testing.T, in []byte) {
 		switch {
 		case len(in) == 0:
 			return
 		case in[0] < 128:
-			ijon.ViolatedIn("safety", fmt.Sprint("term ", len(in), in))
+			probe.ViolatedIn("safety", fmt.Sprint("term ", len(in), in))
 		default:
-			ijon.ViolatedIn("stale read", []string{"", "joint", "removed"}[int(in[0])%3])
+			probe.ViolatedIn("stale read", []string{"", "joint", "removed"}[int(in[0])%3])
 		}
 		panic("violated")
 	})
@@ -402,8 +402,8 @@ func TestLengthsOfAHarnessShareTheTime(t *testing.T) {
 
 // TestUserCodeCannotSpoilAnInput overwrites every input that it gets.
 func TestUserCodeCannotSpoilAnInput(t *testing.T) {
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: []string{"max"}}, ijon.Layout{}, func(_ *testing.T, in []byte) {
-		ijon.MaxInt(depth, 0, int64(len(in)))
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: []string{"max"}}, probe.Layout{}, func(_ *testing.T, in []byte) {
+		probe.MaxInt(depth, 0, int64(len(in)))
 		for i := range in {
 			in[i] = 0xEE
 		}
@@ -430,7 +430,7 @@ func TestUserCodeCannotSpoilAnInput(t *testing.T) {
 func TestAQuietRunDoesNotAllocate(t *testing.T) {
 	allocs := func(runs uint64) float64 {
 		return testing.AllocsPerRun(1, func() {
-			conduct(t, t, wire.Config{Seed: 1, Execs: runs, MaxLen: 64, Feedback: everyChannel}, ijon.Layout{}, func(*testing.T, []byte) {})
+			conduct(t, t, wire.Config{Seed: 1, Execs: runs, MaxLen: 64, Feedback: everyChannel}, probe.Layout{}, func(*testing.T, []byte) {})
 		})
 	}
 	const few, many = 1000, 101000

@@ -3,8 +3,8 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -19,7 +19,7 @@ type values struct {
 // look learns at once what a muted annotation reports: that is remembered, and
 // is no news.
 func (v *values) look(f *feedback.Run, n *news) {
-	touches := f.Maps[ijon.Values]
+	touches := f.Maps[probe.Values]
 	for i := range touches {
 		switch t := &touches[i]; {
 		case feedback.CountClass(t.Value)&^v.class[t.Element] == 0:
@@ -31,7 +31,7 @@ func (v *values) look(f *feedback.Run, n *news) {
 	}
 }
 
-func (v *values) learn(t ijon.Touch, _ *entry) {
+func (v *values) learn(t probe.Touch, _ *entry) {
 	if v.class[t.Element] == 0 {
 		v.hit++
 		v.notes.value(t.ID)
@@ -40,8 +40,8 @@ func (v *values) learn(t ijon.Touch, _ *entry) {
 	v.notes.admit(channelSet, t.ID)
 }
 
-func (v *values) ignore(m ijon.Map, t ijon.Touch) {
-	if m == ijon.Values {
+func (v *values) ignore(m probe.Map, t probe.Touch) {
+	if m == probe.Values {
 		v.class[t.Element] |= feedback.CountClass(t.Value)
 	}
 }

@@ -5,7 +5,7 @@ package search
 import (
 	"bytes"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // maxStates bounds the saved states that a search keeps, and maxStateEvents the
@@ -36,15 +36,15 @@ type start struct {
 }
 
 type state struct {
-	saved  ijon.Saved
+	saved  probe.Saved
 	input  []byte
 	events int  // 0 if it holds nothing
 	used   bool // since the hand was there
 }
 
 // newStates is nil for a search that plays everything from the beginning.
-func newStates(l ijon.Layout, off bool) *states {
-	if off || l.Record == 0 || !ijon.CanSave() {
+func newStates(l probe.Layout, off bool) *states {
+	if off || l.Record == 0 || !probe.CanSave() {
 		return nil
 	}
 	return &states{of: make(map[start]int)}
@@ -58,7 +58,7 @@ func startOf(input []byte) start {
 }
 
 // find is the state at the end of input; nil if none was saved.
-func (s *states) find(input []byte) *ijon.Saved {
+func (s *states) find(input []byte) *probe.Saved {
 	i, ok := s.of[startOf(input)]
 	if !ok || !s.all[i].saved.Ready() {
 		return nil
@@ -71,7 +71,7 @@ func (s *states) find(input []byte) *ijon.Saved {
 func (s *states) room(events int) (i int) {
 	for s.events > 0 && s.events+events > maxStateEvents {
 		i = s.drop()
-		s.all[i].saved = ijon.Saved{} // and its memory
+		s.all[i].saved = probe.Saved{} // and its memory
 		s.free = append(s.free, i)
 	}
 	switch n := len(s.free); {
@@ -164,15 +164,15 @@ func (s *search) goOn(c *candidate, input, base []byte) {
 	}
 	i := s.states.room(n)
 	s.states.keep(i, input)
-	ijon.Run{}.SaveAt(n, &s.states.all[i].saved)
+	probe.Run{}.SaveAt(n, &s.states.all[i].saved)
 	if saved := s.states.find(base); saved != nil && saved.Event() < n && bytes.HasPrefix(input, base) {
 		c.resume(saved)
 	}
 }
 
-func (c *candidate) resume(saved *ijon.Saved) {
+func (c *candidate) resume(saved *probe.Saved) {
 	c.Resumed = saved.Event()
-	ijon.Run{}.ResumeFrom(saved)
+	probe.Run{}.ResumeFrom(saved)
 }
 
 // saveStart saves the state at the end of the candidate's start during its second
@@ -182,7 +182,7 @@ func (s *search) saveStart(c *candidate) {
 		return
 	}
 	c.room = s.states.room(c.start)
-	ijon.Run{}.SaveAt(c.start, &s.states.all[c.room].saved)
+	probe.Run{}.SaveAt(c.start, &s.states.all[c.room].saved)
 }
 
 // keepStart keeps that state for the input that the candidate has become.

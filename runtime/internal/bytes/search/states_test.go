@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -29,7 +29,7 @@ func (s *simulation) Load(state any) {
 
 // run is guided on a cluster that goes on from where the engine says.
 func (s *simulation) run(_ *testing.T, in []byte) {
-	first := ijon.Resume()
+	first := probe.Resume()
 	if first == 0 {
 		s.cluster = cluster{}
 	}
@@ -38,17 +38,17 @@ func (s *simulation) run(_ *testing.T, in []byte) {
 		s.event(int(in[0])%len(clusterLayout.Kinds), n, int(in[1])/nodes)
 		at := s.sample(n)
 		guiding.Sample(uint64(n), s.nodes[n].events(), at[:]...)
-		ijon.Step()
+		probe.Step()
 		s.played++
 	}
-	if ijon.Hasty() {
+	if probe.Hasty() {
 		s.hasty++
 	}
 }
 
 func simulate(t *testing.T, s *simulation, config wire.Config) *campaign {
-	ijon.Snapshots(s)
-	defer ijon.Snapshots(nil)
+	probe.Snapshots(s)
+	defer probe.Snapshots(nil)
 	return conduct(t, t, config, clusterLayout, s.run)
 }
 
@@ -95,8 +95,8 @@ func TestAForgetfulLoadIsGivenUp(t *testing.T) {
 // TestAFailureOfAForgetfulLoadIsNone: the whole run does not fail.
 func TestAFailureOfAForgetfulLoadIsNone(t *testing.T) {
 	s := new(simulation)
-	ijon.Snapshots(s)
-	defer ijon.Snapshots(nil)
+	probe.Snapshots(s)
+	defer probe.Snapshots(nil)
 	c := conduct(t, t, wire.Config{Seed: 1, Execs: 4000, MaxLen: 2000, Feedback: everyChannel}, clusterLayout, func(t *testing.T, in []byte) {
 		before := s.played
 		s.run(t, in)
@@ -110,7 +110,7 @@ func TestAFailureOfAForgetfulLoadIsNone(t *testing.T) {
 }
 
 func TestStatesMakeRoom(t *testing.T) {
-	s := newStates(ijon.Layout{Record: 1}, false)
+	s := newStates(probe.Layout{Record: 1}, false)
 	if s != nil {
 		t.Fatal("states without a system")
 	}
@@ -161,5 +161,5 @@ func TestOnlyAStartIsABase(t *testing.T) {
 	if c.search.goOn(&c.search.now, other, base); c.search.now.Resumed != 0 {
 		t.Error("the start of another input is a base")
 	}
-	ijon.End()
+	probe.End()
 }

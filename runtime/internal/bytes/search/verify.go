@@ -3,7 +3,7 @@
 package search
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // checkEvery is the part of the cost that second runs may have: one in 10. A young
@@ -27,7 +27,7 @@ func (s *search) mayCheck(c *candidate) bool {
 // leads reports whether the start of the input in hand leads to its cells, whatever
 // follows. If not, no later run can be its second run, and each find has one of its
 // own.
-func leads() bool { return ijon.Declared().Record > 0 && ijon.Event() > 0 }
+func leads() bool { return probe.Declared().Record > 0 && probe.Event() > 0 }
 
 // keepUnverified takes up the cells and the best values of a run when there is no time
 // for a second one. The first run that goes back to such a cell is its second run: only

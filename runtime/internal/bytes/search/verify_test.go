@@ -5,10 +5,10 @@ package search
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -81,9 +81,9 @@ func TestWhatComesAtRestIsNoCell(t *testing.T) {
 // TestBytesAreAlwaysChecked: a continuation of mere bytes need not come by where
 // they led, and is no second run.
 func TestBytesAreAlwaysChecked(t *testing.T) {
-	id := ijon.Declare(ijon.VerbSet, "length of bytes")
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: everyChannel}, ijon.Layout{}, func(_ *testing.T, in []byte) {
-		ijon.Set(id, ijon.HashInt(ijon.Hash, int64(len(in))))
+	id := probe.Declare(probe.VerbSet, "length of bytes")
+	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: everyChannel}, probe.Layout{}, func(_ *testing.T, in []byte) {
+		probe.Set(id, probe.HashInt(probe.Hash, int64(len(in))))
 	})
 	if c.Last.Checked == 0 || c.Last.Checked != c.Last.Equal || len(c.Last.Unstable) > 0 {
 		t.Errorf("%d of %d equal; %v", c.Last.Equal, c.Last.Checked, c.Last.Unstable)

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
@@ -18,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -117,7 +117,7 @@ func (c *Compiler) likeTarget(t Target) spec.Set {
 // steps compiles a scenario's steps from one on.
 func (c *Compiler) steps(steps []scenario.Step, from int) {
 	for i := from; i < len(steps); i++ {
-		c.out.Steps[i] = Step{Number: i, Seed: ijon.HashUint(c.out.Seed, steps[i].Seed)}
+		c.out.Steps[i] = Step{Number: i, Seed: probe.HashUint(c.out.Seed, steps[i].Seed)}
 		c.step(&c.out.Steps[i], &steps[i])
 		c.out.Steps[i].Pause = steps[i].When != nil && !steps[i].When.Window() // a long chain is no hang
 	}

@@ -5,55 +5,55 @@ package compiled
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A declaredState is an annotation, an item or a stage that a scenario can name.
 type declaredState struct {
 	Name, short string
 	Bins        []string
-	AnyValue    bool       // its values are not known in advance
-	Hashed      bool       // they are known as text only on request
-	Holds       bool       // a machine keeps its value
-	Ranked      bool       // its values are records
-	Near        bool       // they are near misses of a property
-	Group       uint64     // if only the harness sees its visits: it crosses two machines, or is a stage
-	Item        *ijon.Item // if it is one of a group
-	ijon.Clauses
+	AnyValue    bool        // its values are not known in advance
+	Hashed      bool        // they are known as text only on request
+	Holds       bool        // a machine keeps its value
+	Ranked      bool        // its values are records
+	Near        bool        // they are near misses of a property
+	Group       uint64      // if only the harness sees its visits: it crosses two machines, or is a stage
+	Item        *probe.Item // if it is one of a group
+	probe.Clauses
 
-	Suspicion *ijon.Suspicion // if it is a stage, its near misses, or its max or min
-	Passed    int             // how many stages of that a run has passed there
-	Stage     *ijon.Stage     // if it is one
+	Suspicion *probe.Suspicion // if it is a stage, its near misses, or its max or min
+	Passed    int              // how many stages of that a run has passed there
+	Stage     *probe.Stage     // if it is one
 }
 
 // DeclaredStates returns those of the program.
 func DeclaredStates() (all []declaredState) {
-	annotations, suspicions := ijon.Annotations(), ijon.Run{}.Suspicions()
+	annotations, suspicions := probe.Annotations(), probe.Run{}.Suspicions()
 	for id, a := range annotations {
 		if near := a.NearName(); near != "" {
 			all = append(all, declaredState{Name: near, AnyValue: true, Holds: true, Ranked: true, Near: true, Clauses: a.Clauses})
 		}
 		d := declaredState{Name: a.StateName(), Clauses: a.Clauses}
 		switch a.Verb {
-		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
+		case probe.VerbAction, probe.VerbCtx, probe.VerbXor, probe.VerbAgree:
 			continue
-		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
-			d.Hashed = a.Goal != ijon.ChangeGoal
+		case probe.VerbSet, probe.VerbInc, probe.VerbState:
+			d.Hashed = a.Goal != probe.ChangeGoal
 			d.AnyValue, d.Holds = d.Hashed, d.Hashed
-		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
-		case ijon.VerbPlace, ijon.VerbBuggify, ijon.VerbFulfill:
-		case ijon.VerbEventually:
+		case probe.VerbCover, probe.VerbReachable, probe.VerbUnreachable, probe.VerbAlways, probe.VerbSometimes, probe.VerbMaybe:
+		case probe.VerbPlace, probe.VerbBuggify, probe.VerbFulfill:
+		case probe.VerbEventually:
 			all = append(all, declaredState{Name: a.AntecedentName(), Clauses: a.Clauses})
 		default:
 			d.AnyValue, d.Holds, d.Ranked = true, true, true
-			d.Suspicion, d.Passed = scoredStage(suspicions, ijon.ID(id))
+			d.Suspicion, d.Passed = scoredStage(suspicions, probe.ID(id))
 		}
 		all = append(all, d)
 	}
 	for _, s := range suspicions {
 		all = append(all, stagesOf(s, annotations)...)
 	}
-	items := ijon.Items()
+	items := probe.Items()
 	for i := range items {
 		item := &items[i]
 		if item.Group == "" {
@@ -61,7 +61,7 @@ func DeclaredStates() (all []declaredState) {
 		}
 		d := declaredState{Name: item.Title(), short: item.Name, Holds: item.Kind == "point", Group: item.Meets(), Item: item, Clauses: item.Clauses}
 		for _, bin := range item.Bins {
-			if bin.Kind != ijon.Info {
+			if bin.Kind != probe.Info {
 				d.Bins = append(d.Bins, bin.Name)
 			}
 		}

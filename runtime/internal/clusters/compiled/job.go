@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -48,7 +48,7 @@ func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
 		return j.Scenario.PosOf("scenario", "").Errorf("version %d is for nodes, and this harness is a cluster of servers (write: ijongo scenario %d)",
 			scenario.NodesVersion, scenario.Version)
 	}
-	if j.Scenario.Build.Race && !(ijon.Run{}).Race() {
+	if j.Scenario.Build.Race && !(probe.Run{}).Race() {
 		return scenario.Pos{Line: 1, Col: 1}.Errorf("it needs the race detector (build with -race)")
 	}
 	if j.Cluster, mistake = Variant(v, j.Scenario.Set); mistake == nil {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -18,12 +18,12 @@ func (r SiteRange) Has(site int) bool { return r.From <= site && site < r.To }
 
 // SitesOf returns the sites that a state stands for: several if its statement has no ordinal.
 func SitesOf(s scenario.State) SiteRange {
-	indexSites.Do(func() { siteIndex = indexOf(ijon.Sites()) })
+	indexSites.Do(func() { siteIndex = indexOf(probe.Sites()) })
 	switch {
 	case s.Kind == scenario.Func:
 		return siteIndex[place{s.Name, s.Value}]
-	case s.Kind == scenario.Annotation && s.Value == "" && strings.HasPrefix(s.Name, ijon.FuncPrefix): // stored scenarios have that
-		return siteIndex[place{function: s.Name[len(ijon.FuncPrefix):]}]
+	case s.Kind == scenario.Annotation && s.Value == "" && strings.HasPrefix(s.Name, probe.FuncPrefix): // stored scenarios have that
+		return siteIndex[place{function: s.Name[len(probe.FuncPrefix):]}]
 	}
 	return SiteRange{}
 }
@@ -36,7 +36,7 @@ var (
 	siteIndex  map[place]SiteRange
 )
 
-func indexOf(sites []ijon.Site) map[place]SiteRange {
+func indexOf(sites []probe.Site) map[place]SiteRange {
 	index := make(map[place]SiteRange, len(sites))
 	add := func(p place, site int) {
 		switch r, known := index[p]; {

@@ -5,20 +5,20 @@ package compiled
 import (
 	"strconv"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // StageName returns the name of the state at which a run passes the stage with an index, such as "votesTwice/2".
-func StageName(s *ijon.Suspicion, stage int) string { return s.Name + "/" + strconv.Itoa(1+stage) }
+func StageName(s *probe.Suspicion, stage int) string { return s.Name + "/" + strconv.Itoa(1+stage) }
 
 // NearName returns the name of the state whose records are the near misses of a stage.
-func NearName(s *ijon.Suspicion, stage int) string { return "near(" + StageName(s, stage) + ")" }
+func NearName(s *probe.Suspicion, stage int) string { return "near(" + StageName(s, stage) + ")" }
 
 // GroupOf returns the Group of the triggers that wait for a stage at some place. It is never 0.
-func GroupOf(place ijon.ID) uint64 { return 1<<63 | uint64(uint32(place)) }
+func GroupOf(place probe.ID) uint64 { return 1<<63 | uint64(uint32(place)) }
 
 // stagesOf returns the states of a suspicion.
-func stagesOf(s *ijon.Suspicion, annotations []ijon.Annotation) (all []declaredState) {
+func stagesOf(s *probe.Suspicion, annotations []probe.Annotation) (all []declaredState) {
 	for i, stage := range s.Stages {
 		all = append(all, declaredState{
 			Name: StageName(s, i), Group: GroupOf(stage.Place), Suspicion: s, Passed: 1 + i, Stage: &s.Stages[i], Clauses: s.Clauses,
@@ -35,7 +35,7 @@ func stagesOf(s *ijon.Suspicion, annotations []ijon.Annotation) (all []declaredS
 
 // scoredStage returns the suspicion whose max or min an annotation records, and the number of that stage. It returns nil
 // for any other annotation.
-func scoredStage(suspicions []*ijon.Suspicion, id ijon.ID) (*ijon.Suspicion, int) {
+func scoredStage(suspicions []*probe.Suspicion, id probe.ID) (*probe.Suspicion, int) {
 	for _, s := range suspicions {
 		for i, stage := range s.Stages {
 			if len(stage.Score) > 0 && stage.Record == id {

@@ -6,12 +6,12 @@ import (
 	"time"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -21,7 +21,7 @@ import (
 type Block struct {
 	Status  status
 	Monitor monitor.Monitor
-	Sites   ijon.SiteCounters
+	Sites   probe.SiteCounters
 	Credit  abi.Credit
 	Metered bool   // a search keeps account of the run
 	Outline uint64 // the executor's [spec.Spec.Outline], or 0 if the harness is not to compare it with its own
@@ -29,11 +29,11 @@ type Block struct {
 	Values  ValueLog
 	Census  Census
 	Views   ViewOrder
-	Mutants ijon.Mutants
+	Mutants probe.Mutants
 
 	Experiment Experiment
 	Script     compiled.Script
-	Faults     ijon.Faults // among the steps that have acted
+	Faults     probe.Faults // among the steps that have acted
 }
 
 // A status says where a run is.
@@ -61,7 +61,7 @@ type status struct {
 	SetUp time.Duration // when the functions of Setup were done, or 0
 
 	Step      int         // whose cue is awaited, or has come; the script's length after the last
-	Period    int         // for ijon.Listener
+	Period    int         // for probe.Listener
 	Triggered bool        // the cue was a trigger, and it has come
 	It        int         // the machine of the latest trigger
 	Trigger   abi.Trigger // which that was
@@ -152,11 +152,11 @@ func (b *Block) Want(w *monitor.Wants) {
 }
 
 // SiteCounts returns how often each site has been visited, since Load or Want.
-func (b *Block) SiteCounts() []uint8 { return b.Sites.Counts[:ijon.NumSites()] }
+func (b *Block) SiteCounts() []uint8 { return b.Sites.Counts[:probe.NumSites()] }
 
 // forgetSites runs at every step. The compiler turns each of its loops into one clearing of memory.
 func (b *Block) forgetSites() {
-	n := ijon.NumSites()
+	n := probe.NumSites()
 	clear(b.Sites.Counts[:n])
 	clear(b.Sites.Heard[:n])
 	clear(b.Sites.Requests[:n])

@@ -5,9 +5,9 @@ package control
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The kinds of record that only a census has, beyond those of package abi. Package wire describes most.
@@ -70,7 +70,7 @@ func (b *Block) beginCensus() {
 }
 
 func (b *Block) hearAllSites() {
-	for i := range b.Sites.Heard[:ijon.NumSites()] {
+	for i := range b.Sites.Heard[:probe.NumSites()] {
 		b.Sites.Heard[i] = true
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -79,8 +79,8 @@ func (b *Block) Prepare(x *wire.Experiment, names spec.Roster) {
 		e.also[step] = true
 	}
 	if b.Script.Watch.Census {
-		for i, s := range ijon.Sites() {
-			if s.Kind == ijon.SiteError {
+		for i, s := range probe.Sites() {
+			if s.Kind == probe.SiteError {
 				e.Errors.Add(i)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // EncodeFeedback encodes the feedback of this process: its counters, the touches of each map, and the
@@ -24,12 +24,12 @@ func EncodeFeedback(counters []byte) []byte {
 	write := func(v any) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
 	write(uint32(len(counters)))
 	write(counters)
-	for m := range ijon.NumMaps {
-		touches := ijon.Run{}.Touched(m, nil)
+	for m := range probe.NumMaps {
+		touches := probe.Run{}.Touched(m, nil)
 		write(uint32(len(touches)))
 		write(touches)
 	}
-	oracle := ijon.Run{}.Oracle()
+	oracle := probe.Run{}.Oracle()
 	write(uint32(len(oracle)))
 	b.WriteString(oracle)
 	return b.Bytes()
@@ -48,7 +48,7 @@ func (d Dir) WriteFeedback(touched []byte) error {
 // CollectFeedback makes what all processes have touched the feedback of this one. Event says
 // which event was the current one at the time of a touch, and is called in the order of those times for each map.
 // CollectFeedback returns the first annotation that was violated, or "".
-func (d Dir) CollectFeedback(event func(m ijon.Map, t ijon.Touch, at time.Duration) int) (violated string, err error) {
+func (d Dir) CollectFeedback(event func(m probe.Map, t probe.Touch, at time.Duration) int) (violated string, err error) {
 	file, err := os.Open(d.touched())
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil // none has lived long enough
@@ -57,9 +57,9 @@ func (d Dir) CollectFeedback(event func(m ijon.Map, t ijon.Touch, at time.Durati
 		return "", err
 	}
 	defer file.Close()
-	counters := ijon.Counters()
+	counters := probe.Counters()
 	clear(counters) // packages may have started something that goes on in this process too
-	var all [ijon.NumMaps][]ijon.Touch
+	var all [probe.NumMaps][]probe.Touch
 	r := bufio.NewReader(file)
 	for err == nil {
 		var oracle string
@@ -70,17 +70,17 @@ func (d Dir) CollectFeedback(event func(m ijon.Map, t ijon.Touch, at time.Durati
 		return "", err
 	}
 	for m, touches := range all {
-		slices.SortStableFunc(touches, func(a, b ijon.Touch) int { return cmp.Compare(a.Event, b.Event) })
+		slices.SortStableFunc(touches, func(a, b probe.Touch) int { return cmp.Compare(a.Event, b.Event) })
 		for _, t := range touches {
-			t.Event = uint32(event(ijon.Map(m), t, time.Duration(t.Event)*time.Microsecond))
-			ijon.Run{}.Add(ijon.Map(m), t)
+			t.Event = uint32(event(probe.Map(m), t, time.Duration(t.Event)*time.Microsecond))
+			probe.Run{}.Add(probe.Map(m), t)
 		}
 	}
 	return violated, nil
 }
 
 // readFeedback reads what one process has handed over, and adds up the counters.
-func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) (violated string, err error) {
+func readFeedback(r io.Reader, all *[probe.NumMaps][]probe.Touch) (violated string, err error) {
 	var n uint32
 	if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
 		return "", err
@@ -89,7 +89,7 @@ func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) (violated string
 	if _, err := io.ReadFull(r, counters); err != nil {
 		return "", err
 	}
-	sum := ijon.Counters()
+	sum := probe.Counters()
 	for i, c := range counters {
 		if sum[i] += c; sum[i] < c {
 			sum[i] = 255
@@ -99,7 +99,7 @@ func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) (violated string
 		if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
 			return "", err
 		}
-		touches := make([]ijon.Touch, n)
+		touches := make([]probe.Touch, n)
 		if err := binary.Read(r, binary.LittleEndian, touches); err != nil {
 			return "", err
 		}

@@ -5,20 +5,20 @@ package control
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestEachMissIsCountedOnce(t *testing.T) {
 	for _, places := range []int{3, 100} { // the list has no room for a hundred
 		var m Misses
 		reports, counted := 0, map[[2]int]int{}
-		count := func(machine int, p ijon.Passage) {
+		count := func(machine int, p probe.Passage) {
 			reports++
 			counted[[2]int{machine, int(p.Place)}] += 1 + int(p.Repeats)
 		}
 		for round := range 1000 {
 			for i := range 2 * places {
-				p := ijon.Passage{Place: ijon.ID(i / 2), Missed: 1, Margin: uint8(9 - round/500)}
+				p := probe.Passage{Place: probe.ID(i / 2), Missed: 1, Margin: uint8(9 - round/500)}
 				if !m.Defer(i%2, &p) {
 					count(i%2, p)
 				}

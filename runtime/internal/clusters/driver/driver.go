@@ -5,9 +5,9 @@
 package driver
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
@@ -23,7 +23,7 @@ type clusterSearch struct {
 // Engine returns what the worker needs to search with an executor.
 func Engine(e run.Executor) worker.Engine {
 	newDriver := func(w *worker.Worker) (worker.Driver, error) {
-		return &clusterSearch{Worker: w, searcher: e.Searcher(), reached: reached{edges: make([]bool, len(ijon.Counters()))}}, nil
+		return &clusterSearch{Worker: w, searcher: e.Searcher(), reached: reached{edges: make([]bool, len(probe.Counters()))}}, nil
 	}
 	return worker.Engine{Executor: e, NewDriver: newDriver}
 }

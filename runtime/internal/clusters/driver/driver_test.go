@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/testworker"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -94,13 +94,13 @@ func TestMessagesAddUpToTheCrossesAtTheEnd(t *testing.T) {
 }
 
 func TestReachedKeepsTheBestValueUntilItIsRetired(t *testing.T) {
-	best, set := ijon.Declare(ijon.VerbMax, "best"), ijon.Declare(ijon.VerbSet, "set")
+	best, set := probe.Declare(probe.VerbMax, "best"), probe.Declare(probe.VerbSet, "set")
 	r, notes := reached{edges: make([]bool, 3)}, feedback.NewNotes("")
-	for i, record := range []ijon.Touch{{Value: 6}, {Value: 4}, {Value: 5, Retired: true}, {Value: 9}} {
+	for i, record := range []probe.Touch{{Value: 6}, {Value: 4}, {Value: 5, Retired: true}, {Value: 9}} {
 		record.ID = best
 		f := &feedback.Run{Counters: []byte{1, 0, byte(i)}}
-		f.Maps[ijon.Slots] = []ijon.Touch{record, {ID: best, Element: 1, Value: 20}}
-		f.Maps[ijon.Values] = []ijon.Touch{{ID: set, Element: uint64(i % 3), Value: 1}}
+		f.Maps[probe.Slots] = []probe.Touch{record, {ID: best, Element: 1, Value: 20}}
+		f.Maps[probe.Values] = []probe.Touch{{ID: set, Element: uint64(i % 3), Value: 1}}
 		r.add(f, notes)
 	}
 	var got wire.Stats

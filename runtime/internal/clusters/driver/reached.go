@@ -5,8 +5,8 @@ package driver
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -15,7 +15,7 @@ type reached struct {
 	edges               []bool
 	values              [1 << 16]bool
 	numEdges, numValues int
-	best                []ijon.Touch // of each annotation such as max that has no key
+	best                []probe.Touch // of each annotation such as max that has no key
 }
 
 // add adds a run. It counts new values in the notes too.
@@ -26,18 +26,18 @@ func (r *reached) add(f *feedback.Run, notes *feedback.Notes) {
 			r.numEdges++
 		}
 	}
-	for _, t := range f.Maps[ijon.Values] {
+	for _, t := range f.Maps[probe.Values] {
 		if !r.values[t.Element] {
 			r.values[t.Element] = true
 			r.numValues++
 			notes.Source(t.ID).Values++
 		}
 	}
-	for _, t := range f.Maps[ijon.Slots] {
+	for _, t := range f.Maps[probe.Slots] {
 		if t.Element != 0 {
 			continue
 		}
-		if i := slices.IndexFunc(r.best, func(b ijon.Touch) bool { return b.ID == t.ID }); i < 0 {
+		if i := slices.IndexFunc(r.best, func(b probe.Touch) bool { return b.ID == t.ID }); i < 0 {
 			r.best = append(r.best, t)
 		} else if b := &r.best[i]; !b.Retired {
 			b.Value, b.Retired = max(b.Value, t.Value), t.Retired

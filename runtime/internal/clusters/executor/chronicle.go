@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
@@ -14,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -25,13 +25,13 @@ type firsts struct {
 
 // add takes a touch of some process. The times of the feedback are cut to microseconds, so it may have come that much
 // later.
-func (f *firsts) add(m ijon.Map, t ijon.Touch, at time.Duration) {
+func (f *firsts) add(m probe.Map, t probe.Touch, at time.Duration) {
 	moment := momentAt(at + time.Microsecond)
-	annotations := ijon.Annotations()
+	annotations := probe.Annotations()
 	switch {
-	case m == ijon.Bins:
+	case m == probe.Bins:
 		f.bins = append(f.bins, wire.FirstHit{Bin: uint32(t.Element), At: moment})
-	case (m == ijon.Values || m == ijon.Slots) && int(t.ID) < len(annotations) && annotations[t.ID].Goal != "":
+	case (m == probe.Values || m == probe.Slots) && int(t.ID) < len(annotations) && annotations[t.ID].Goal != "":
 		f.visits = append(f.visits, wire.FirstVisit{ID: t.ID, At: moment})
 	}
 }

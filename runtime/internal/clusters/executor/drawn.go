@@ -5,7 +5,6 @@ package executor
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
@@ -14,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -21,9 +21,9 @@ import (
 type drawnCluster struct {
 	*Executor
 	compiler *compiled.Compiler
-	learning bool               // its runs only teach masks, and give no feedback
-	best     map[ijon.ID]uint64 // the rank of each max and its like, over all runs and instances
-	begun    map[string]bool    // the keys of the prefixes that runs have begun with
+	learning bool                // its runs only teach masks, and give no feedback
+	best     map[probe.ID]uint64 // the rank of each max and its like, over all runs and instances
+	begun    map[string]bool     // the keys of the prefixes that runs have begun with
 
 	current *execution // nil between two runs
 	text    growingText
@@ -225,7 +225,7 @@ func (c *drawnCluster) stop(s *scenario.Scenario, paused bool) (generate.Stop, e
 	if stop.Failed && c.OneProcess || c.learning {
 		return stop, nil // of a failure in one process, what counts is its run in a new one
 	}
-	stop.Edges = ijon.Run{}.GuidingCounters()
+	stop.Edges = probe.Run{}.GuidingCounters()
 	return stop, c.takeOver(&compiled.Job{Script: &x.block.Script, Event: func(time.Duration) int { return 0 }})
 }
 

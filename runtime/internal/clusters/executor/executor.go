@@ -13,7 +13,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
@@ -26,6 +25,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -169,7 +169,7 @@ func (e *Executor) Note() (string, error) {
 }
 
 // Layout returns how an engine is to see the inputs.
-func (e *Executor) Layout() ijon.Layout {
+func (e *Executor) Layout() probe.Layout {
 	l := schedule.Layout(e.Scope())
 	l.Unchecked = len(e.Clients)+len(e.Operations)+len(e.Setup)+len(e.Always)+len(e.Finally)+len(e.WithoutOne) == 0
 	return l
@@ -298,7 +298,7 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	played.Settings, played.Args = choicesOf(j)
 	if j.Scenario.Expect != "" || j.Scenario.Check != "" {
 		played.Checks = player.Checks(e.Spec)
-		if (ijon.Run{}).Race() {
+		if (probe.Run{}).Race() {
 			played.Checks = append(played.Checks, raceCheck)
 		}
 	}
@@ -384,7 +384,7 @@ func (e *Executor) foreign(j *compiled.Job) (why string, err error) {
 // takeOver makes the feedback of the run that has just ended that of this process.
 func (e *Executor) takeOver(j *compiled.Job) error {
 	e.firsts = firsts{}
-	violated, err := e.dir.CollectFeedback(func(m ijon.Map, t ijon.Touch, at time.Duration) int {
+	violated, err := e.dir.CollectFeedback(func(m probe.Map, t probe.Touch, at time.Duration) int {
 		e.firsts.add(m, t, at)
 		return j.Event(at)
 	})
@@ -393,9 +393,9 @@ func (e *Executor) takeOver(j *compiled.Job) error {
 	}
 	e.violated = cmp.Or(e.violated, violated)
 	for i := 1; i < j.Length; i++ { // the last step of a schedule is no event
-		ijon.Step()
+		probe.Step()
 	}
-	ijon.Run{}.SetWork(e.head.Summary.Turns)
+	probe.Run{}.SetWork(e.head.Summary.Turns)
 	return nil
 }
 

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -55,7 +55,7 @@ func command(test string, base []string, env ...string) (*exec.Cmd, error) {
 	}
 	cmd := exec.Command(self, "-test.run="+test, "-test.timeout=0")
 	cmd.Env = append(base, env...)
-	if (ijon.Run{}).Race() {
+	if (probe.Run{}).Race() {
 		cmd.Env = append(cmd.Env, raceOptions())
 	}
 	cmd.SysProcAttr = attributes()

@@ -6,11 +6,11 @@ import (
 	"os"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -31,7 +31,7 @@ func (e *Executor) firstRace(output []byte) (f *run.Failure, _ []byte) {
 	output = timeline.JudgeRaces(output, func(race crash.Race, r *abi.Record) (string, bool) {
 		title := raceCheck + ": " + e.Roster()[r.Machine] + ": " + race.Key()
 		text := title + "\n" + race.Brief()
-		if e.IsKnown(text) || e.IsKnown(ijon.ViolationKey(raceCheck, race.Key())) {
+		if e.IsKnown(text) || e.IsKnown(probe.ViolationKey(raceCheck, race.Key())) {
 			e.sharedBlock().Status.Passed.Add(run.Failure{Check: raceCheck, State: race.Key(), Text: race.Brief()})
 			return title, false
 		}

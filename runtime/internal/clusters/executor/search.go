@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/search"
@@ -19,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -40,7 +40,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 		return nil, fmt.Errorf("the sweep so far: %w", err)
 	}
 	c := search.Config{
-		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == ""},
+		Features: feature.Config{Topics: topics(config.Goal), Sites: probe.Sites(), Code: config.Goal == "", Symptoms: config.Goal == ""},
 		Spec:     e.Spec.Scope(), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
 		Mode: cmp.Or(config.Steer, wire.SteerOff), Without: leftOut(config),
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
@@ -49,11 +49,11 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	c.Features.IsEdited = func(t *scenario.Trigger) bool { return isEdited(t.String(), config.Edited) }
 	switch config.Goal {
 	case "":
-		c.Features.StandIns = len(ijon.Functions())
-	case ijon.ChangeGoal:
+		c.Features.StandIns = len(probe.Functions())
+	case probe.ChangeGoal:
 		c.Features.Aimed = aimedFunctions()
 	}
-	cluster := &drawnCluster{Executor: e, compiler: compiled.NewCompiler(e.Spec), best: map[ijon.ID]uint64{}}
+	cluster := &drawnCluster{Executor: e, compiler: compiled.NewCompiler(e.Spec), best: map[probe.ID]uint64{}}
 	edits := &editor{drawnCluster: cluster, NearConfig: config.Near, part: c.Part, rng: c.RNG}
 	c.Editor, c.OnlyEdits = edits, config.Near.Only
 	s, err := search.New(cluster, c)
@@ -95,13 +95,13 @@ func readCrosses(path string) ([]wire.Cross, error) {
 // place has no name that would outlast a change of the code, so the sites of its function stand for it.
 func aimedFunctions() map[string]bool {
 	packageAt := map[string]string{} // by the name of the file and the line
-	for _, a := range ijon.Annotations() {
-		if i := strings.LastIndexByte(a.Pos, ':'); a.Goal == ijon.ChangeGoal && i >= 0 {
+	for _, a := range probe.Annotations() {
+		if i := strings.LastIndexByte(a.Pos, ':'); a.Goal == probe.ChangeGoal && i >= 0 {
 			packageAt[path.Base(a.Pos[:i])] = a.Package
 		}
 	}
 	functions := map[string]bool{}
-	for _, s := range ijon.Sites() {
+	for _, s := range probe.Sites() {
 		if p, ok := packageAt[path.Base(s.Pos)]; ok && (strings.HasPrefix(s.Func, p+".") || strings.HasPrefix(s.Func, "main.")) {
 			functions[s.Func] = true
 		}
@@ -113,32 +113,32 @@ func aimedFunctions() map[string]bool {
 const maxValues = 256
 
 // falling has the verbs that keep a record, and says whether a smaller value is better.
-var falling = map[ijon.Verb]bool{
-	ijon.VerbMax: false, ijon.VerbStackMax: false, ijon.VerbBits: false, ijon.VerbStrDist: false,
-	ijon.VerbMin: true, ijon.VerbStackMin: true, ijon.VerbDist: true, ijon.VerbCmp: true,
+var falling = map[probe.Verb]bool{
+	probe.VerbMax: false, probe.VerbStackMax: false, probe.VerbBits: false, probe.VerbStrDist: false,
+	probe.VerbMin: true, probe.VerbStackMin: true, probe.VerbDist: true, probe.VerbCmp: true,
 }
 
 // topics returns all states that do not only observe. With a goal of the user's, only its own count as written,
 // and come first. An aimed search and that of a mutant have no others. Without a goal there are also the system calls.
 func topics(goal string) (all []feature.Topic) {
 	most, falls, unnamed := map[string]int{}, map[string]bool{}, map[string]bool{}
-	for _, a := range ijon.Annotations() {
+	for _, a := range probe.Annotations() {
 		most[a.StateName()], falls[a.StateName()] = a.Cap, falling[a.Verb]
-		unnamed[a.StateName()] = a.Goal == ijon.ChangeGoal
+		unnamed[a.StateName()] = a.Goal == probe.ChangeGoal
 	}
-	suggested := len(ijon.Functions()) > 0
-	narrow := goal == ijon.ChangeGoal || goal == ijon.MutantGoal
+	suggested := len(probe.Functions()) > 0
+	narrow := goal == probe.ChangeGoal || goal == probe.MutantGoal
 	places := placesOf(goal)
 	for _, d := range compiled.DeclaredStates() {
 		if d.Suspicion != nil {
 			d.Clauses = d.Suspicion.Clauses
 		}
 		minor := goal != "" && d.Goal != goal && !places[d.Name]
-		if minor && narrow || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
+		if minor && narrow || d.Observe && goal != probe.MutantGoal || unnamed[d.Name] {
 			continue
 		}
 		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested && !minor, Minor: minor}
-		if !narrow && d.Goal != ijon.MutantGoal && d.Goal != "" && (d.Goal == goal || !places[d.Name]) {
+		if !narrow && d.Goal != probe.MutantGoal && d.Goal != "" && (d.Goal == goal || !places[d.Name]) {
 			t.Goal = d.Goal
 			if d.Item != nil {
 				t.Grid = feature.NewGrid(d.Item)
@@ -217,14 +217,14 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 
 // Ended gives the table the best values of the run that has just ended.
 func (c *drawnCluster) Ended(t *feature.Table) {
-	all := ijon.Annotations()
-	for _, touch := range (ijon.Run{}).Touched(ijon.Slots, nil) {
+	all := probe.Annotations()
+	for _, touch := range (probe.Run{}).Touched(probe.Slots, nil) {
 		a := &all[touch.ID]
 		if _, ranked := falling[a.Verb]; !ranked {
 			continue
 		}
 		c.best[touch.ID] = max(c.best[touch.ID], touch.Value)
-		t.NoteBest(ijon.NamedVisit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
+		t.NoteBest(probe.NamedVisit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
 	}
 }
 
@@ -269,9 +269,9 @@ func (s *searcher) Describe(r *wire.Stats) {
 		r.Steering.Compared, r.Steering.Differed, r.Steering.Differs = s.checker.compared, s.checker.differed, s.checker.first
 	}
 	// The engine knows only the values that would guide it, and so none of a failing run, or after until.
-	r.Best = slices.DeleteFunc(r.Best, func(b wire.Best) bool { return s.cluster.best[ijon.ID(b.ID)] != 0 })
-	for id, a := range ijon.Annotations() {
-		if rank := s.cluster.best[ijon.ID(id)]; rank != 0 {
+	r.Best = slices.DeleteFunc(r.Best, func(b wire.Best) bool { return s.cluster.best[probe.ID(b.ID)] != 0 })
+	for id, a := range probe.Annotations() {
+		if rank := s.cluster.best[probe.ID(id)]; rank != 0 {
 			r.Best = append(r.Best, wire.Best{ID: int32(id), Value: a.Format(rank)})
 		}
 	}

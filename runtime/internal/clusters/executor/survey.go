@@ -5,7 +5,6 @@ package executor
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
@@ -14,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/near"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -51,7 +51,7 @@ func (e *editor) placesOf(s *scenario.Scenario, usage *scope.Usage) (passed [][]
 	for i := range j.Scenario.Steps {
 		j.Steps[i].Pause = true
 	}
-	table := feature.New(feature.Config{Topics: topics(""), Sites: ijon.Sites(), StandIns: len(ijon.Functions()), Code: true, Symptoms: true, Blind: true})
+	table := feature.New(feature.Config{Topics: topics(""), Sites: probe.Sites(), StandIns: len(probe.Functions()), Code: true, Symptoms: true, Blind: true})
 	wants := &monitor.Wants{Known: &table.Known}
 	e.request.Alive(j.Scenario.Format())
 	if e.current, err = e.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {

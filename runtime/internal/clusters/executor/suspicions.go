@@ -5,18 +5,18 @@ package executor
 import (
 	"regexp"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // placesOf returns the names of the states that the stages of a goal's suspicions are at.
 func placesOf(goal string) map[string]bool {
 	names := map[string]bool{}
-	for _, s := range (ijon.Run{}).Suspicions() {
+	for _, s := range (probe.Run{}).Suspicions() {
 		if s.Goal != goal {
 			continue
 		}
@@ -30,11 +30,11 @@ func placesOf(goal string) map[string]bool {
 }
 
 // statesAt returns the names of the states of a stage's annotation, if it has one.
-func statesAt(stage *ijon.Stage) []string {
+func statesAt(stage *probe.Stage) []string {
 	if stage.Place < 0 {
 		return nil
 	}
-	a := &ijon.Annotations()[stage.Place]
+	a := &probe.Annotations()[stage.Place]
 	return []string{a.StateName(), a.NearName()}
 }
 
@@ -46,7 +46,7 @@ var (
 )
 
 // describeStage gives a topic what a search has to know of its stage, unless that is nil.
-func describeStage(t *feature.Topic, stage *ijon.Stage) {
+func describeStage(t *feature.Topic, stage *probe.Stage) {
 	if stage == nil {
 		return
 	}
@@ -57,7 +57,7 @@ func describeStage(t *feature.Topic, stage *ijon.Stage) {
 	if stage.Place < 0 {
 		return
 	}
-	for _, condition := range ijon.Annotations()[stage.Place].Guard {
+	for _, condition := range probe.Annotations()[stage.Place].Guard {
 		for _, name := range word.FindAllString(condition, -1) {
 			t.Words[name] = !negation.MatchString(condition)
 		}
@@ -66,7 +66,7 @@ func describeStage(t *feature.Topic, stage *ijon.Stage) {
 
 // checkSuspicions refuses the suspicions that name what the cluster lacks, with any one setting changed.
 func (e *Executor) checkSuspicions(goal string) error {
-	if len(ijon.Run{}.Suspicions()) == 0 {
+	if len(probe.Run{}.Suspicions()) == 0 {
 		return nil
 	}
 	v := refusal.Vocabulary{Whole: "cluster", Member: "machine"}

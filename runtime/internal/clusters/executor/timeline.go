@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -49,7 +49,7 @@ func (e *Executor) trace(j *compiled.Job, f *run.Failure, output []byte) (_ []wi
 		spans = e.ended(j, output).Faults()
 	}
 	t, err := e.readLog(j, output)
-	if err == nil && (len(ijon.Annotations()) > 0 || e.request.Spans) {
+	if err == nil && (len(probe.Annotations()) > 0 || e.request.Spans) {
 		t, err = e.annotate(j, f, t)
 	}
 	if err != nil {

@@ -6,12 +6,12 @@ import (
 	"os"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -32,7 +32,7 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 			return nil, nil, err
 		}
 	}
-	if (ijon.Run{}).Race() {
+	if (probe.Run{}).Race() {
 		failure, output = e.firstRace(output)
 	}
 	if failure == nil {
@@ -75,14 +75,14 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 	}
 	var report string
 	if state := logline.FormerKey(f.State, e.Roster()); state != f.State {
-		f.Former = ijon.ViolationKey(f.Check, state)
+		f.Former = probe.ViolationKey(f.Check, state)
 	}
 	if f.State == "" && (f.Check == control.ExitCheck || f.Check == control.HarnessCheck || f.Check == control.AnnotationCheck) {
 		f.State, report = timeline.LastFault(output)
 	}
 	if f.Check == control.ForbiddenCheck || f.Check == control.RecoveredCheck {
 		if function, stack := timeline.RecoveredPanic(output); function != "" {
-			f.Former, report = ijon.ViolationKey(f.Check, f.State), stack
+			f.Former, report = probe.ViolationKey(f.Check, f.State), stack
 			f.State += ", in " + function
 			f.Facts.Recovered = true
 		}

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
@@ -21,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/secret"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -116,7 +116,7 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 	defer func() { e.Spec, e.order.Learn, e.order.Partial = cluster, false, nil }()
 	e.request = &run.Request{Alive: func([]byte) { alive(nil) }, Update: func([]byte) {}, Drawn: true}
 	e.order.Learn = true
-	table := feature.New(feature.Config{Sites: ijon.Sites()})
+	table := feature.New(feature.Config{Sites: probe.Sites()})
 	g := generate.New(generate.Config{
 		Cluster: &drawnCluster{Executor: e, compiler: compiled.NewCompiler(e.Spec), learning: true},
 		Table:   table, RNG: mutate.NewRNG(1, 0, 0), OneProcess: e.OneProcess,

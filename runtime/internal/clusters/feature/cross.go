@@ -3,8 +3,8 @@
 package feature
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -25,7 +25,7 @@ type Part struct{ Shard, Shards, Worker, Workers int }
 
 func (p Part) has(row string) bool {
 	isOwn := func(salt uint64, index, of int) bool {
-		return of == 0 || ijon.HashUint(salt, monitor.Key(row))%uint64(of) == uint64(index)
+		return of == 0 || probe.HashUint(salt, monitor.Key(row))%uint64(of) == uint64(index)
 	}
 	return isOwn(1, p.Shard, p.Shards) && isOwn(2, p.Worker, p.Workers)
 }

@@ -5,7 +5,7 @@ package feature
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Grid is the wanted bins of an item by their coordinates. It has an axis for each point of a cross, two for
@@ -19,7 +19,7 @@ type Grid struct {
 }
 
 // NewGrid returns the grid of an item, with no bin hit.
-func NewGrid(item *ijon.Item) *Grid {
+func NewGrid(item *probe.Item) *Grid {
 	g := &Grid{at: map[string][]int{}, open: map[int]bool{}, pairs: map[[4]int]bool{}}
 	for _, axis := range item.Axes {
 		g.sizes = append(g.sizes, len(axis.Bins))
@@ -31,7 +31,7 @@ func NewGrid(item *ijon.Item) *Grid {
 		if len(item.Axes) == 0 {
 			bin.At = []int{i}
 		}
-		if bin.Kind == ijon.Wanted && bin.At != nil {
+		if bin.Kind == probe.Wanted && bin.At != nil {
 			g.at[bin.Name], g.open[g.index(bin.At)] = bin.At, true
 		}
 	}

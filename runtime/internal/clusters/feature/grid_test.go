@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestHolesNextToABin(t *testing.T) {
-	item := &ijon.Item{Axes: []ijon.Axis{{Bins: []string{"a", "b"}}, {Bins: []string{"0", "1"}}}, Bins: []ijon.Bin{
+	item := &probe.Item{Axes: []probe.Axis{{Bins: []string{"a", "b"}}, {Bins: []string{"0", "1"}}}, Bins: []probe.Bin{
 		{Name: "a*0", At: []int{0, 0}}, {Name: "a*1", At: []int{0, 1}},
-		{Name: "b*0", At: []int{1, 0}, Kind: ijon.Never}, {Name: "b*1", At: []int{1, 1}},
+		{Name: "b*0", At: []int{1, 0}, Kind: probe.Never}, {Name: "b*1", At: []int{1, 1}},
 	}}
 	table := New(Config{Topics: []Topic{{Name: "c", Written: true, Goal: "g", Grid: NewGrid(item)}}})
 	hit := func(bin string) *Feature { return table.state(table.named["c"], bin, false) }

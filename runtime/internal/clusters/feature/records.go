@@ -6,8 +6,8 @@ import (
 	"math"
 	"strconv"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -97,7 +97,7 @@ func (t *Table) keepLevels(topic *Topic, keep func(i int) bool) {
 
 // NoteBest takes the best value that an instance has had in a run that is over. If the condition of its
 // until has been true, its records no longer guide. Those of other instances still do.
-func (t *Table) NoteBest(v ijon.NamedVisit) {
+func (t *Table) NoteBest(v probe.NamedVisit) {
 	topic := t.named[v.Name]
 	if topic == nil || !topic.Ranked {
 		return

@@ -5,7 +5,7 @@ package feature
 import (
 	"encoding/binary"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -37,8 +37,8 @@ const (
 
 var (
 	poolOf = [...]int{
-		ijon.SiteGap: locks, ijon.SiteLock: locks, ijon.SiteChannel: signals, ijon.SiteAtomic: signals,
-		ijon.SiteStatement: statements, ijon.SiteError: statements, ijon.SiteLog: statements,
+		probe.SiteGap: locks, probe.SiteLock: locks, probe.SiteChannel: signals, probe.SiteAtomic: signals,
+		probe.SiteStatement: statements, probe.SiteError: statements, probe.SiteLog: statements,
 	}
 	poolShares = [numPools]float64{locks: 2, signals: 1, statements: 1}
 )
@@ -57,7 +57,7 @@ func (t *Table) initSites() {
 	t.gapsIn = map[string]int{}
 	t.standIns, t.symptoms, t.aimed = Topic{Weight: 1}, Topic{Weight: 1}, Topic{Weight: 1, Written: true}
 	for i := range t.Sites {
-		if t.Sites[i].Kind == ijon.SiteGap {
+		if t.Sites[i].Kind == probe.SiteGap {
 			t.gaps = append(t.gaps, int32(i))
 			t.gapsIn[t.Sites[i].Func]++
 		}
@@ -73,7 +73,7 @@ func (t *Table) topicAt(site int) *Topic {
 		return &t.aimed
 	case site < t.StandIns:
 		return &t.standIns
-	case t.Symptoms && (s.Kind == ijon.SiteLog || s.Kind == ijon.SiteError):
+	case t.Symptoms && (s.Kind == probe.SiteLog || s.Kind == probe.SiteError):
 		return &t.symptoms
 	}
 	return nil
@@ -88,7 +88,7 @@ func (t *Table) site(site int) *Feature {
 	if f.Topic != nil {
 		f.Kind = f.Topic.kind()
 		f.Topic.states++
-	} else if t.Sites[site].Kind == ijon.SiteGap && t.Code {
+	} else if t.Sites[site].Kind == probe.SiteGap && t.Code {
 		f.Kind = Gap
 	}
 	p := poolOf[t.Sites[site].Kind]
@@ -106,7 +106,7 @@ func (t *Table) IsPlainSite(trigger *scenario.Trigger) bool {
 	if f := t.bySite[site]; f != nil {
 		return f.Kind == Plain
 	}
-	return t.topicAt(site) == nil && t.Sites[site].Kind != ijon.SiteGap
+	return t.topicAt(site) == nil && t.Sites[site].Kind != probe.SiteGap
 }
 
 func (t *Table) siteTrigger(site int, clients bool) *scenario.Trigger {

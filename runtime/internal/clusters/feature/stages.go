@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file follows a run through the stages of suspicions. Each is a state, and so are the records of its near misses,
@@ -45,7 +45,7 @@ func (t *Table) NextStage(suspicion string) *Topic {
 }
 
 // HasStage reports whether a suspicion has a stage with some property.
-func (t *Table) HasStage(suspicion string, has func(ijon.Stage) bool) bool {
+func (t *Table) HasStage(suspicion string, has func(probe.Stage) bool) bool {
 	return slices.ContainsFunc(t.topics, func(topic *Topic) bool {
 		return topic.Stage != nil && topic.Suspicion == suspicion && has(*topic.Stage)
 	})
@@ -60,7 +60,7 @@ func (t *Table) ServerOf(suspicion, node string) (server int, known bool) {
 
 // IsRequest reports whether the topic is a stage at a request. It may be nil.
 func (t *Topic) IsRequest() bool {
-	return t != nil && t.Stage != nil && t.Stage.Place == ijon.PlaceRequest
+	return t != nil && t.Stage != nil && t.Stage.Place == probe.PlaceRequest
 }
 
 // follows reports whether the topic is the stage after another one.

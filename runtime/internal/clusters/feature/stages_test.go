@@ -5,15 +5,15 @@ package feature
 import (
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // newStagedTable has the suspicion x with three stages, and y with one.
 func newStagedTable() *Table {
-	stage := new(ijon.Stage)
+	stage := new(probe.Stage)
 	return New(Config{Topics: []Topic{
 		{Name: "role", Weight: 1, Written: true},
 		{Name: "x/1", Weight: 1, Written: true, Suspicion: "x", Passed: 1, Stage: stage, Node: "n"},
@@ -29,7 +29,7 @@ func TestOpenSuspicionsAndFurtherStagesArePreferred(t *testing.T) {
 	if suspicion, f := table.PickStage(rng); suspicion == "" || f != nil {
 		t.Fatalf("no stage is passed, and it picks %q and %v", suspicion, f)
 	}
-	trial{steps: 1, cost: 100}.play(table, ijon.NamedVisit{Name: "x/1"}, ijon.NamedVisit{Name: "x/2"}, ijon.NamedVisit{Name: "y/1"})
+	trial{steps: 1, cost: 100}.play(table, probe.NamedVisit{Name: "x/1"}, probe.NamedVisit{Name: "x/2"}, probe.NamedVisit{Name: "y/1"})
 	picks := map[string]int{}
 	for range 10000 {
 		name, f := table.PickStage(rng)
@@ -66,7 +66,7 @@ func TestAStageKeepsAWayForEachSeed(t *testing.T) {
 
 func TestARunKnowsItsNextStage(t *testing.T) {
 	table := newStagedTable()
-	trial{steps: 1, cost: 100}.play(table, ijon.NamedVisit{Name: "x/1"}, ijon.NamedVisit{Name: "y/1"})
+	trial{steps: 1, cost: 100}.play(table, probe.NamedVisit{Name: "x/1"}, probe.NamedVisit{Name: "y/1"})
 	if x, y := table.NextStage("x"), table.NextStage("y"); x.Name != "x/2" || y != nil {
 		t.Errorf("after the first stages come %v and %v, want x/2 and none", x, y)
 	}
@@ -82,7 +82,7 @@ func TestARunKnowsItsNextStage(t *testing.T) {
 
 func TestTheWayToAPlaceIsNearItsStage(t *testing.T) {
 	table, rng := newStagedTable(), mutate.NewRNG(testseed.Of(1), 0, 0)
-	trial{steps: 1, cost: 100}.play(table, role("leader"), ijon.NamedVisit{Name: "x/1"})
+	trial{steps: 1, cost: 100}.play(table, role("leader"), probe.NamedVisit{Name: "x/1"})
 	if f := table.PickNear(rng, table.named["x/2"]); f == nil || f.Topic.Name != "role" {
 		t.Errorf("near x/2 is %v, want its place", f)
 	}

@@ -5,9 +5,9 @@ package feature
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -30,7 +30,7 @@ type Topic struct {
 	Passed    int    // how many stages of that a run has passed there
 	Completes bool   // those are all
 
-	Stage *ijon.Stage     // if it is one
+	Stage *probe.Stage    // if it is one
 	Node  string          // the name after a stage's "on", or ""
 	After *Topic          // the next stage, or nil
 	Words map[string]bool // the names in the clause if of its annotation; false for those that it negates

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -17,9 +17,9 @@ import (
 func TestTheOrderOfTheSweep(t *testing.T) {
 	const gaps = 500
 	rivals := []string{"put", "delete", "update"}
-	sites := []ijon.Site{{Kind: ijon.SiteGap, Func: "p.edited"}, {Kind: ijon.SiteGap, Func: "p.alone"}}
+	sites := []probe.Site{{Kind: probe.SiteGap, Func: "p.edited"}, {Kind: probe.SiteGap, Func: "p.alone"}}
 	for i := len(sites); i < gaps; i++ {
-		sites = append(sites, ijon.Site{Kind: ijon.SiteGap, Func: fmt.Sprint("p.f", i/10), After: fmt.Sprint(i)})
+		sites = append(sites, probe.Site{Kind: probe.SiteGap, Func: fmt.Sprint("p.f", i/10), After: fmt.Sprint(i)})
 	}
 	table := New(Config{Code: true, Sites: sites, IsEdited: func(t *scenario.Trigger) bool { return t.Name == "p.edited" }})
 	list := &Cross{Patience: 3}

@@ -6,17 +6,17 @@ import (
 	"math"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Config says what a table may hold.
 type Config struct {
 	Topics []Topic
-	Sites  []ijon.Site
+	Sites  []probe.Site
 
 	StandIns int             // the first sites are entries of functions that stand in for annotations
 	Aimed    map[string]bool // the functions whose sites count as written states

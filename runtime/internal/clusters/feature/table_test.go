@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -34,7 +34,7 @@ type trial struct {
 var shared monitor.Monitor // is too large to make for each run
 
 // play notes the run in a table, and returns the features whose entries are to be stored.
-func (r trial) play(t *Table, visits ...ijon.NamedVisit) []*Feature {
+func (r trial) play(t *Table, visits ...probe.NamedVisit) []*Feature {
 	t.Begin(nil)
 	shared.Reset()
 	shared.Want(&monitor.Wants{Known: &t.Known})
@@ -48,10 +48,10 @@ func (r trial) play(t *Table, visits ...ijon.NamedVisit) []*Feature {
 	return store
 }
 
-func role(value string) ijon.NamedVisit { return ijon.NamedVisit{Name: "role", Value: value} }
+func role(value string) probe.NamedVisit { return probe.NamedVisit{Name: "role", Value: value} }
 
-func step(rank, by uint64) ijon.NamedVisit {
-	return ijon.NamedVisit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank, By: by}
+func step(rank, by uint64) probe.NamedVisit {
+	return probe.NamedVisit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank, By: by}
 }
 
 func written(t *Table) (all string) {
@@ -116,7 +116,7 @@ func TestAStateOfTheClientsIsOneOfItsOwn(t *testing.T) {
 func TestFullTablesIgnoreNewStates(t *testing.T) {
 	table := newTable()
 	for run := range monitor.MaxStates / 8 {
-		visits := []ijon.NamedVisit{{Name: "key", Value: strconv.Itoa(run)}}
+		visits := []probe.NamedVisit{{Name: "key", Value: strconv.Itoa(run)}}
 		for i := range 10 {
 			visits = append(visits, role(strconv.Itoa(10*run+i)))
 		}
@@ -128,7 +128,7 @@ func TestFullTablesIgnoreNewStates(t *testing.T) {
 	}
 
 	// A step that wants any new state may be claimed by such a state.
-	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key("key")}, &ijon.NamedVisit{Name: "key", Value: "late"}, monitor.Moment{})
+	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key("key")}, &probe.NamedVisit{Name: "key", Value: "late"}, monitor.Moment{})
 	if f, trigger := table.Claimant(&shared, "", Point{}); f.Kind != Plain || trigger.String() != "key = late" {
 		t.Errorf("the claimant is %+v, at %v", f, trigger)
 	}
@@ -162,15 +162,15 @@ func TestUntilRetiresOneInstance(t *testing.T) {
 
 func TestKindsOfSites(t *testing.T) {
 	sites := []struct {
-		ijon.Site
+		probe.Site
 		gap  bool // a run shows that it is one
 		want Kind
 	}{
 		{want: Unwritten}, // it stands in for an annotation
 		{Func: "aimed", want: Written},
-		{Kind: ijon.SiteLog, want: Unwritten},
-		{Kind: ijon.SiteGap, want: Gap},
-		{Kind: ijon.SiteLock, gap: true, want: Gap},
+		{Kind: probe.SiteLog, want: Unwritten},
+		{Kind: probe.SiteGap, want: Gap},
+		{Kind: probe.SiteLock, gap: true, want: Gap},
 		{want: Code},
 	}
 	c := Config{StandIns: 1, Aimed: map[string]bool{"aimed": true}, Symptoms: true, Code: true}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -33,7 +33,7 @@ var approaches = []struct {
 func (c *climber) causeEvent() {
 	stage, server := c.next.Stage, c.eventServer()
 	switch {
-	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
+	case stage.Place == probe.PlaceRequest || stage.Place == probe.PlaceAnswer:
 		c.callOn(server, c.eventOp())
 	case trial.EndsFault(*stage) && c.run.faults.end > c.at.Now:
 		c.run.waitUntil(c.run.faults.end)
@@ -75,7 +75,7 @@ func (c *climber) eventFault(server int) scenario.Action {
 // mayLoseMachine reports whether the harness has checks without one machine, and no stage from the next on awaits a start.
 func (c *climber) mayLoseMachine() bool {
 	for t := c.next; t != nil; t = t.After {
-		if t.Stage.Place == ijon.PlaceStart {
+		if t.Stage.Place == probe.PlaceStart {
 			return false
 		}
 	}

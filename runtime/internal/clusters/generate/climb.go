@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file draws the steps of a run that works towards the stages of a suspicion. A large server makes few runs in a
@@ -70,7 +70,7 @@ func (c *climber) holdGoroutine() {
 
 // isRace reports whether a stage has to come before some place, or during a call. The stage may be nil.
 func isRace(t *feature.Topic) bool {
-	forbidsPlace := func(end ijon.Stage) bool { return end.Place >= 0 }
+	forbidsPlace := func(end probe.Stage) bool { return end.Place >= 0 }
 	return t != nil && (slices.ContainsFunc(t.Stage.Unless, forbidsPlace) || strings.Contains(t.Stage.Text, "inside("))
 }
 

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -32,8 +32,8 @@ func climber(t *testing.T, model *testcluster.Cluster, stages ...feature.Topic) 
 }
 
 // equals returns the condition that the node or the first value of a passage is a text.
-func equals(operand ijon.TermOp, text string) []ijon.Part {
-	return []ijon.Part{{Op: ijon.TermEqual, Args: []ijon.Term{{Op: operand}, {Op: ijon.TermConst, N: ijon.TextValue(text)}}}}
+func equals(operand probe.TermOp, text string) []probe.Part {
+	return []probe.Part{{Op: probe.TermEqual, Args: []probe.Term{{Op: operand}, {Op: probe.TermConst, N: probe.TextValue(text)}}}}
 }
 
 // share returns which part of the steps that are of some kind have a property.
@@ -47,7 +47,7 @@ func is(verbs ...scenario.Verb) func(scenario.Step) bool {
 }
 
 func TestAClimbMakesTheRequestOfItsStage(t *testing.T) {
-	stage := &ijon.Stage{Place: ijon.PlaceRequest, Parts: equals(ijon.TermValue, "Tag"), Where: equals(ijon.TermNode, "c")}
+	stage := &probe.Stage{Place: probe.PlaceRequest, Parts: equals(probe.TermValue, "Tag"), Where: equals(probe.TermNode, "c")}
 	steps := stepsOf(climber(t, testcluster.Store(), feature.Topic{Stage: stage}).draw(20, climbing))
 	isNamed := func(s scenario.Step) bool { return s.Name == "Tag" && s.Target.Names[0] == "c" }
 	if got := share(steps, is(scenario.Do), isNamed); got < 0.15 { // it is one of 36 pairs of an operation and a server
@@ -57,7 +57,7 @@ func TestAClimbMakesTheRequestOfItsStage(t *testing.T) {
 
 func TestAClimbPrefersTheArgumentsThatItsStageMentions(t *testing.T) {
 	words := map[string]bool{"mode": true, "safe": true, "note": false}
-	steps := stepsOf(climber(t, testcluster.Store(), feature.Topic{Stage: new(ijon.Stage), Words: words}).draw(40, climbing))
+	steps := stepsOf(climber(t, testcluster.Store(), feature.Topic{Stage: new(probe.Stage), Words: words}).draw(40, climbing))
 	isMentioned := func(s scenario.Step) bool {
 		mode, _ := s.Args.Lookup("mode")
 		_, hasNote := s.Args.Lookup("note")
@@ -69,8 +69,8 @@ func TestAClimbPrefersTheArgumentsThatItsStageMentions(t *testing.T) {
 }
 
 func TestACrashLastsForTheStagesAfterIt(t *testing.T) {
-	crash, start := ijon.Stage{Place: ijon.PlaceCrash}, ijon.Stage{Place: ijon.PlaceStart}
-	whileDown := feature.Topic{Stage: &ijon.Stage{Unless: []ijon.Stage{start}}}
+	crash, start := probe.Stage{Place: probe.PlaceCrash}, probe.Stage{Place: probe.PlaceStart}
+	whileDown := feature.Topic{Stage: &probe.Stage{Unless: []probe.Stage{start}}}
 	lengths := func(stages ...feature.Topic) (long, final float64) {
 		model := testcluster.Servers(3, fault.Kill)
 		model.Spec.WithoutOne = true
@@ -88,7 +88,7 @@ func TestACrashLastsForTheStagesAfterIt(t *testing.T) {
 
 func TestAClimbHoldsTheGoroutineOnlyIfItMayPause(t *testing.T) {
 	for faults, want := range map[fault.Class]bool{fault.Kill: false, fault.Kill | fault.Pause: true} {
-		p, held := climber(t, testcluster.Servers(3, faults), feature.Topic{Stage: new(ijon.Stage)}), false
+		p, held := climber(t, testcluster.Servers(3, faults), feature.Topic{Stage: new(probe.Stage)}), false
 		for range 10 {
 			o := p.play(&generate.Plan{Prefix: parse(t, "when often: wait"), Profile: climbing})
 			held = held || o.Scenario.Steps[0].Verb == scenario.Delay
@@ -103,7 +103,7 @@ func TestNoFaultOutlastsTheLongestOutage(t *testing.T) {
 	const limit = 200 * time.Millisecond
 	model := testcluster.Servers(3, fault.Kill|fault.Pause|fault.Partition)
 	model.Spec.LongestOutage = limit
-	p := climber(t, model, feature.Topic{Stage: &ijon.Stage{Place: ijon.PlaceCrash}})
+	p := climber(t, model, feature.Topic{Stage: &probe.Stage{Place: probe.PlaceCrash}})
 	steps := stepsOf(append(p.draw(10, climbing), p.draw(10, randomFaults)...))
 	away := ordered.Filter(steps, is(scenario.Kill, scenario.Pause, scenario.Partition))
 	if longest := slices.MaxFunc(away, func(a, b scenario.Step) int { return cmp.Compare(a.For, b.For) }); longest.For != limit {

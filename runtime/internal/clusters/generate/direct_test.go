@@ -6,17 +6,17 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 func TestOnlyASuspicionThatNamesAFaultHasDirectTrials(t *testing.T) {
-	for place, want := range map[ijon.ID]bool{ijon.PlacePartition: true, ijon.PlaceStart: true, ijon.PlaceRequest: false, 0: false} {
-		p := climber(t, testcluster.Store(), feature.Topic{Stage: new(ijon.Stage)}, feature.Topic{Stage: &ijon.Stage{Place: place}})
+	for place, want := range map[probe.ID]bool{probe.PlacePartition: true, probe.PlaceStart: true, probe.PlaceRequest: false, 0: false} {
+		p := climber(t, testcluster.Store(), feature.Topic{Stage: new(probe.Stage)}, feature.Topic{Stage: &probe.Stage{Place: place}})
 		if got := generate.CanBeDirect(p.Table, "x"); got != want {
 			t.Errorf("with a stage at the place %d, got %v", place, got)
 		}
@@ -27,7 +27,7 @@ func TestADirectTrialBeginsWithTheLongFaultOfItsStage(t *testing.T) {
 	const lasts = 20 * time.Second
 	model := testcluster.Store()
 	model.Spec.LongestOutage = 2 * lasts
-	p := climber(t, model, feature.Topic{Stage: &ijon.Stage{Place: ijon.PlacePartition, Where: equals(ijon.TermNode, "c")}})
+	p := climber(t, model, feature.Topic{Stage: &probe.Stage{Place: probe.PlacePartition, Where: equals(probe.TermNode, "c")}})
 	for range 10 {
 		steps := p.play(generate.Base{}.Trial(trial.Order{Direct: "x", Lasts: lasts}, &model.Spec)).Scenario.Steps
 		for is(scenario.Wait, scenario.Do)(steps[0]) { // until the servers work

@@ -3,8 +3,8 @@
 package monitor
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Monitor lies in the memory that the machines of a run share. It has no pointers.
@@ -35,7 +35,7 @@ const maxNews = 32
 type Wants struct {
 	Known  *Known
 	States []int   // by their number in Known
-	Sites  []int32 // by their number in ijon.Sites
+	Sites  []int32 // by their number in probe.Sites
 	Calls  uint32  // rare system calls, as in abi.Trigger
 	Novel  bool    // any state that is not known, and any record that is better than the known ones
 }
@@ -70,7 +70,7 @@ type News struct {
 	key uint64
 }
 
-func (n *News) set(key uint64, seen *ijon.NamedVisit, at Moment) {
+func (n *News) set(key uint64, seen *probe.NamedVisit, at Moment) {
 	n.key, n.Moment, n.Rank, n.By, n.Retired = key, at, seen.Rank, seen.By, seen.Retired
 	n.Name.Set(seen.Name)
 	n.Value.Set(seen.Value)
@@ -106,7 +106,7 @@ func (m *Monitor) Visits() []Visit { return m.visits[:m.numVisits] }
 func (m *Monitor) News() []News { return m.news[:m.numNews] }
 
 // See notes a visit, and reports whether it is wanted.
-func (m *Monitor) See(v *abi.Visit, seen *ijon.NamedVisit, at Moment) bool {
+func (m *Monitor) See(v *abi.Visit, seen *probe.NamedVisit, at Moment) bool {
 	if !m.on || len(seen.Name) > MaxText || len(seen.Value) > MaxText {
 		return false
 	}
@@ -128,7 +128,7 @@ func (m *Monitor) See(v *abi.Visit, seen *ijon.NamedVisit, at Moment) bool {
 }
 
 // seeRecord is See for the topic in a slot, whose values are records.
-func (m *Monitor) seeRecord(slot int, v *abi.Visit, seen *ijon.NamedVisit, at Moment) bool {
+func (m *Monitor) seeRecord(slot int, v *abi.Visit, seen *probe.NamedVisit, at Moment) bool {
 	if seen.Rank <= m.reached[slot] || !m.known.guides(v.Name, seen.By) {
 		return false
 	}
@@ -156,7 +156,7 @@ func (m *Monitor) visit(key uint64, at Moment) (known, wanted bool) {
 }
 
 // report adds to the news. A record replaces the earlier one of its topic.
-func (m *Monitor) report(key uint64, seen *ijon.NamedVisit, at Moment) {
+func (m *Monitor) report(key uint64, seen *probe.NamedVisit, at Moment) {
 	i := 0
 	for i < m.numNews && m.news[i].key != key {
 		i++
@@ -173,7 +173,7 @@ func (m *Monitor) report(key uint64, seen *ijon.NamedVisit, at Moment) {
 }
 
 // Claim makes a wanted visit the trigger of the open step.
-func (m *Monitor) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.NamedVisit, at Moment) {
+func (m *Monitor) Claim(t *abi.Trigger, v *abi.Visit, seen *probe.NamedVisit, at Moment) {
 	*t = abi.Trigger{Machines: t.Machines, Name: v.Name, Value: v.Value, Becomes: m.known.topics[m.known.topic(v.Name)].Changes}
 	if at.Clients {
 		t.Machines = 1 // machine 0

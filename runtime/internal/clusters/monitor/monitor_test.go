@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The numbers of the known states.
@@ -30,19 +30,19 @@ func watching(w Wants) *Monitor {
 	return m
 }
 
-func see(m *Monitor, v ijon.NamedVisit, at Moment) bool {
+func see(m *Monitor, v probe.NamedVisit, at Moment) bool {
 	return m.See(&abi.Visit{Name: Key(v.Name), Value: Key(v.Value), Changed: v.Holds}, &v, at)
 }
 
 func TestSee(t *testing.T) {
-	leader, follower := ijon.NamedVisit{Name: "role", Value: "Leader", Holds: true}, ijon.NamedVisit{Name: "role", Value: "Follower", Holds: true}
-	step := func(rank uint64) ijon.NamedVisit {
-		return ijon.NamedVisit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank}
+	leader, follower := probe.NamedVisit{Name: "role", Value: "Leader", Holds: true}, probe.NamedVisit{Name: "role", Value: "Follower", Holds: true}
+	step := func(rank uint64) probe.NamedVisit {
+		return probe.NamedVisit{Name: "step", Value: strconv.FormatUint(rank, 10), Rank: rank}
 	}
 	novel := Wants{Novel: true}
 	for name, test := range map[string]struct {
 		wants        Wants
-		visit        ijon.NamedVisit
+		visit        probe.NamedVisit
 		clients      bool
 		wanted       bool
 		visits, news int
@@ -52,12 +52,12 @@ func TestSee(t *testing.T) {
 		"the same on the clients": {wants: Wants{States: []int{leads}}, visit: leader, clients: true, news: 1},
 		"a new state":             {visit: follower, news: 1},
 		"a new state, wanted":     {wants: novel, visit: follower, wanted: true, news: 1},
-		"no change":               {wants: novel, visit: ijon.NamedVisit{Name: "role", Value: "Follower"}},
-		"no value":                {wants: novel, visit: ijon.NamedVisit{Name: "role", Holds: true}},
-		"no topic":                {wants: novel, visit: ijon.NamedVisit{Name: "other"}},
-		"a full topic":            {wants: novel, visit: ijon.NamedVisit{Name: "key", Value: "k"}},
-		"a span":                  {wants: novel, visit: ijon.NamedVisit{Name: "sequence"}, news: 1},
-		"too long a value":        {wants: novel, visit: ijon.NamedVisit{Name: "elected", Value: strings.Repeat("x", MaxText+1)}},
+		"no change":               {wants: novel, visit: probe.NamedVisit{Name: "role", Value: "Follower"}},
+		"no value":                {wants: novel, visit: probe.NamedVisit{Name: "role", Holds: true}},
+		"no topic":                {wants: novel, visit: probe.NamedVisit{Name: "other"}},
+		"a full topic":            {wants: novel, visit: probe.NamedVisit{Name: "key", Value: "k"}},
+		"a span":                  {wants: novel, visit: probe.NamedVisit{Name: "sequence"}, news: 1},
+		"too long a value":        {wants: novel, visit: probe.NamedVisit{Name: "elected", Value: strings.Repeat("x", MaxText+1)}},
 		"a low record":            {wants: novel, visit: step(2), visits: 1},
 		"a low record, wanted":    {wants: Wants{States: []int{anyStep}}, visit: step(2), wanted: true, visits: 1},
 		"a record that is kept":   {wants: novel, visit: step(5), visits: 1, news: 1},
@@ -75,13 +75,13 @@ func TestSee(t *testing.T) {
 func TestNewsAreBoundedAndKeepTheBestRecord(t *testing.T) {
 	m := watching(Wants{})
 	for i := range 2 * maxNews {
-		see(m, ijon.NamedVisit{Name: "step", Value: strconv.Itoa(i), Rank: uint64(10 + i)}, Moment{})
-		see(m, ijon.NamedVisit{Name: "elected", Value: strconv.Itoa(i)}, Moment{})
+		see(m, probe.NamedVisit{Name: "step", Value: strconv.Itoa(i), Rank: uint64(10 + i)}, Moment{})
+		see(m, probe.NamedVisit{Name: "elected", Value: strconv.Itoa(i)}, Moment{})
 	}
 	if news := m.News(); len(news) != maxNews || news[0].Value.String() != strconv.Itoa(2*maxNews-1) {
 		t.Errorf("there are %d news, and the record is %s", len(news), news[0].Value.String())
 	}
-	if m.Reset(); see(m, ijon.NamedVisit{Name: "elected"}, Moment{}) || len(m.News())+len(m.Visits()) > 0 {
+	if m.Reset(); see(m, probe.NamedVisit{Name: "elected"}, Moment{}) || len(m.News())+len(m.Visits()) > 0 {
 		t.Error("the monitor notes visits after a reset")
 	}
 }
@@ -101,12 +101,12 @@ func TestRetire(t *testing.T) {
 }
 
 func TestTheMonitorDoesNotAllocate(t *testing.T) {
-	m, trigger := watching(Wants{Sites: []int32{ijon.MaxSites - 1}}), new(abi.Trigger)
+	m, trigger := watching(Wants{Sites: []int32{probe.MaxSites - 1}}), new(abi.Trigger)
 	known, novel := &abi.Visit{Name: Key("elected")}, &abi.Visit{Name: Key("elected"), Value: Key("a")}
-	seen, ranked, record := &ijon.NamedVisit{Name: "elected"}, &abi.Visit{Name: Key("step"), Value: Key("1")}, &ijon.NamedVisit{Name: "step", Value: "1"}
-	l := &ijon.Listener{Texts: true}
-	ijon.Run{}.Listen(l)
-	defer ijon.Run{}.Unlisten(l)
+	seen, ranked, record := &probe.NamedVisit{Name: "elected"}, &abi.Visit{Name: Key("step"), Value: Key("1")}, &probe.NamedVisit{Name: "step", Value: "1"}
+	l := &probe.Listener{Texts: true}
+	probe.Run{}.Listen(l)
+	defer probe.Run{}.Unlisten(l)
 	allocations := testing.AllocsPerRun(10, func() {
 		record.Rank++
 		record.By++
@@ -115,10 +115,10 @@ func TestTheMonitorDoesNotAllocate(t *testing.T) {
 		m.See(novel, seen, Moment{})
 		m.Claim(trigger, novel, seen, Moment{})
 		m.SeeSite(trigger, 1, Moment{}, nil)
-		m.SeeSite(trigger, ijon.MaxSites-1, Moment{}, nil)
+		m.SeeSite(trigger, probe.MaxSites-1, Moment{}, nil)
 		CallersName("write")
 	})
-	if allocations != 0 || len(m.News()) != 2 || trigger.Name != SiteKey(ijon.MaxSites-1) {
+	if allocations != 0 || len(m.News()) != 2 || trigger.Name != SiteKey(probe.MaxSites-1) {
 		t.Errorf("%v allocations, %d news, and the trigger is %+v", allocations, len(m.News()), trigger)
 	}
 }
@@ -151,7 +151,7 @@ func TestEachDiskCallHasItsTopic(t *testing.T) {
 }
 
 func BenchmarkSee(b *testing.B) {
-	m, v, seen := watching(Wants{}), new(abi.Visit), &ijon.NamedVisit{Name: "elected"}
+	m, v, seen := watching(Wants{}), new(abi.Visit), &probe.NamedVisit{Name: "elected"}
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		v.Name = Key(seen.Name)

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The machines know a site by its number alone. As a visit it has the name "site 4711", which no
@@ -31,7 +31,7 @@ func SiteKey(site int) uint64 {
 }
 
 // A SiteSet has a bit for each site.
-type SiteSet [ijon.MaxSites / 64]uint64
+type SiteSet [probe.MaxSites / 64]uint64
 
 // Add reports whether the site is new.
 func (s *SiteSet) Add(site int) bool {
@@ -76,6 +76,6 @@ func (m *Monitor) SeeSite(t *abi.Trigger, site int, at Moment, inLibrary func() 
 		return
 	}
 	var name [16]byte
-	seen := ijon.NamedVisit{Name: string(appendSiteName(name[:0], site))}
+	seen := probe.NamedVisit{Name: string(appendSiteName(name[:0], site))}
 	m.Claim(t, &abi.Visit{Name: Key(seen.Name)}, &seen, at)
 }

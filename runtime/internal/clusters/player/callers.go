@@ -6,10 +6,10 @@ import (
 	"runtime"
 	"strconv"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -22,7 +22,7 @@ const maxStacks = 4096
 
 // diskCall is visit for one of abi.DiskCalls.
 func (r *reporter) diskCall(call int, stack uint64) {
-	seen := ijon.NamedVisit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
+	seen := probe.NamedVisit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
 	if seen.Value == "" {
 		return
 	}

@@ -3,9 +3,9 @@
 package player
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // Checks returns the names of the checks that can fail a run of a cluster, as its harness has described it. It does
@@ -27,7 +27,7 @@ func Checks(c *spec.Spec) []string {
 		case p.Recovered:
 			names = append(names, control.RecoveredCheck)
 		case p.Forbidden:
-			names = append(names, ijon.ViolationKey(control.ForbiddenCheck, p.Text))
+			names = append(names, probe.ViolationKey(control.ForbiddenCheck, p.Text))
 		default:
 			names = append(names, spec.ReadyCheck)
 		}

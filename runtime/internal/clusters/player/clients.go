@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The clients' machine never stands still at a trigger, as it is the one that answers. A goroutine
@@ -49,7 +49,7 @@ var traceback [32 << 10]byte
 // inLibrary reports whether the caller's goroutine has none of the harness's own code on its stack.
 func inLibrary() bool {
 	n := runtime.Stack(traceback[:], false)
-	return n < len(traceback) && onlyLibraries(traceback[:n], ijon.HarnessPackages())
+	return n < len(traceback) && onlyLibraries(traceback[:n], probe.HarnessPackages())
 }
 
 // ownModule begins the functions of this module, such as those of stock workloads.

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -75,7 +75,7 @@ func isKnown(c *spec.Spec, check, state, detail string) bool {
 
 // knownIn reports whether the key of a failure is known, also as earlier releases had it.
 func knownIn(c *spec.Spec, check, state string) bool {
-	return c.Known != nil && (c.IsKnown(ijon.ViolationKey(check, state)) || c.IsKnown(ijon.ViolationKey(check, logline.FormerKey(state, c.Roster()))))
+	return c.Known != nil && (c.IsKnown(probe.ViolationKey(check, state)) || c.IsKnown(probe.ViolationKey(check, logline.FormerKey(state, c.Roster()))))
 }
 
 // end ends the run with a failure.

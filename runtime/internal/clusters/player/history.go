@@ -3,10 +3,10 @@
 package player
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -15,7 +15,7 @@ import (
 var history struct {
 	wanted bool
 	latest Invocation
-	visit  ijon.Visit                                  // that is being noted; a closure would be an allocation, which the run notices
+	visit  probe.Visit                                 // that is being noted; a closure would be an allocation, which the run notices
 	states [1 + spec.MaxMachines]map[string]*heldState // of the current process of each machine
 }
 
@@ -30,16 +30,16 @@ const mostChanges = 500
 // beginHistory is called in each process of a run.
 func beginHistory(wanted bool) {
 	history.wanted, history.states = wanted, [len(history.states)]map[string]*heldState{}
-	ijon.Run{}.Unlisten(&historian)
-	ijon.Run{}.Unlisten(&listener) // it may end the process at a visit, so it has to come second
+	probe.Run{}.Unlisten(&historian)
+	probe.Run{}.Unlisten(&listener) // it may end the process at a visit, so it has to come second
 	if wanted {
-		ijon.Run{}.Listen(&historian)
+		probe.Run{}.Listen(&historian)
 	}
 }
 
 // historian listens to the states without changing the run.
-var historian = ijon.Listener{Kinds: ijon.VisitValue | ijon.VisitBin | ijon.VisitNeverBin, Visit: func(v ijon.Visit) {
-	if (ijon.Run{}).Race() {
+var historian = probe.Listener{Kinds: probe.VisitValue | probe.VisitBin | probe.VisitNeverBin, Visit: func(v probe.Visit) {
+	if (probe.Run{}).Race() {
 		defer hide()()
 	}
 	history.visit = v

@@ -5,11 +5,11 @@ package player
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-// A ledger has the obligations of a run, by the rules that [ijon.Eventually] states. It is told of
+// A ledger has the obligations of a run, by the rules that [probe.Eventually] states. It is told of
 // events in order of time.
 type ledger struct {
 	open  []obligation // the oldest first
@@ -20,7 +20,7 @@ type ledger struct {
 }
 
 type obligationKey struct {
-	id ijon.ID
+	id probe.ID
 	by uint64
 }
 
@@ -40,7 +40,7 @@ type consequent struct {
 // An obligation is the oldest open one of a key on a machine.
 type obligation struct {
 	obligationKey
-	*ijon.Annotation
+	*probe.Annotation
 	machine   int
 	opened    time.Duration
 	site, key string // the position of the antecedent, and the key as text
@@ -56,7 +56,7 @@ func (o *obligation) recurs() bool { return o.by == 0 && o.key == "" }
 
 // An outcome is the end of an obligation.
 type outcome struct {
-	how      ijon.Ending
+	how      probe.Ending
 	machine  int // of the consequent, or else of the obligation
 	at, took time.Duration
 }
@@ -70,12 +70,12 @@ type condition struct {
 
 // counts reports whether the time of an obligation runs.
 func (c condition) counts(o *obligation) bool {
-	return c.members.Has(o.machine) || c.members != 0 && o.Survives == ijon.SurvivesCrash
+	return c.members.Has(o.machine) || c.members != 0 && o.Survives == probe.SurvivesCrash
 }
 
 // drops reports whether an obligation is to be dropped.
 func (c condition) drops(o *obligation) bool {
-	return !c.counts(o) && !c.spared.Has(o.machine) && o.Survives == ijon.SurvivesNothing
+	return !c.counts(o) && !c.spared.Has(o.machine) && o.Survives == probe.SurvivesNothing
 }
 
 // elapsed returns how much of its time an obligation has used at an instant.
@@ -105,9 +105,9 @@ func (l *ledger) oblige(o obligation, c condition) *obligation {
 	l.keys[o.obligationKey] = s
 	switch {
 	case ahead && (!o.recurs() || stands && o.opened-max(s.latest.at, c.since) <= o.Within):
-		end.how = ijon.Early
+		end.how = probe.Early
 	case c.drops(added):
-		end.how = ijon.Dropped
+		end.how = probe.Dropped
 	default:
 		added.behind = ahead && !stands
 		s.open |= own
@@ -130,7 +130,7 @@ func (l *ledger) fulfill(k obligationKey, machine int, at time.Duration, now fun
 	if met != 0 {
 		c := now()
 		l.settle(func(o *obligation) (outcome, bool) {
-			return outcome{ijon.Met, machine, at, c.elapsed(o, at)}, o.obligationKey == k
+			return outcome{probe.Met, machine, at, c.elapsed(o, at)}, o.obligationKey == k
 		})
 	}
 	l.keys[k] = keyState{ahead: ^(met | spec.Only(machine)), latest: consequent{machine, l.deaths[machine], at}}
@@ -138,19 +138,19 @@ func (l *ledger) fulfill(k obligationKey, machine int, at time.Duration, now fun
 
 // drop ends some obligations without a verdict.
 func (l *ledger) drop(at time.Duration, which func(*obligation) bool) {
-	l.settle(func(o *obligation) (outcome, bool) { return outcome{ijon.Dropped, o.machine, at, 0}, which(o) })
+	l.settle(func(o *obligation) (outcome, bool) { return outcome{probe.Dropped, o.machine, at, 0}, which(o) })
 }
 
 // review ends the obligations that are late or dropped, or that an earlier consequent now meets.
 func (l *ledger) review(at time.Duration, c condition) {
 	l.settle(func(o *obligation) (outcome, bool) {
 		if o.behind && l.stands(l.keys[o.obligationKey].latest, c) {
-			return outcome{ijon.Early, o.machine, at, 0}, true
+			return outcome{probe.Early, o.machine, at, 0}, true
 		}
 		if took := c.elapsed(o, at); took > o.Within {
-			return outcome{ijon.Late, o.machine, at, took}, true
+			return outcome{probe.Late, o.machine, at, took}, true
 		}
-		return outcome{ijon.Dropped, o.machine, at, 0}, c.drops(o)
+		return outcome{probe.Dropped, o.machine, at, 0}, c.drops(o)
 	})
 }
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // playLedger tells a ledger of some events, one a second from 1s on, and returns its outcomes. The
@@ -19,13 +19,13 @@ import (
 //	=ab  =     the majority is now a and b, or there is none
 //	~ab        there is none, but the faults spare a and b
 //	+a         the process of machine a ends
-func playLedger(survives ijon.Survival, events string) string {
+func playLedger(survives probe.Survival, events string) string {
 	const machines = "habc"
 	var outcomes []string
 	l := &ledger{keys: map[obligationKey]keyState{}, ended: func(o *obligation, end outcome) {
 		outcomes = append(outcomes, fmt.Sprintf("%c%d %v %v", machines[o.machine], o.by, end.how, end.took))
 	}}
-	a, c := &ijon.Annotation{Within: 3 * time.Second, Survives: survives}, condition{members: 0xf}
+	a, c := &probe.Annotation{Within: 3 * time.Second, Survives: survives}, condition{members: 0xf}
 	for i, e := range strings.Fields(events) {
 		at := time.Duration(1+i) * time.Second
 		if e[0] == '=' {
@@ -56,10 +56,10 @@ func playLedger(survives ijon.Survival, events string) string {
 }
 
 func TestLedger(t *testing.T) {
-	const nothing, partition, crash = ijon.SurvivesNothing, ijon.SurvivesPartition, ijon.SurvivesCrash
+	const nothing, partition, crash = probe.SurvivesNothing, probe.SurvivesPartition, probe.SurvivesCrash
 	for _, c := range []struct {
 		name         string
-		survives     ijon.Survival
+		survives     probe.Survival
 		events, want string
 	}{
 		{"met at the bound", nothing, "a?1 . . b!1 . . . .", "a1 met 3s"},
@@ -103,7 +103,7 @@ func TestLedger(t *testing.T) {
 }
 
 func TestDueIsTheFirstLateInstant(t *testing.T) {
-	o := &obligation{Annotation: &ijon.Annotation{Within: time.Second}, machine: 1, opened: time.Second}
+	o := &obligation{Annotation: &probe.Annotation{Within: time.Second}, machine: 1, opened: time.Second}
 	c := condition{members: 0xf, since: 3 * time.Second}
 	if due := c.due(o, 3500*time.Millisecond); due != 4*time.Second+1 || c.elapsed(o, due) <= o.Within {
 		t.Errorf("due at %v", due)
@@ -112,7 +112,7 @@ func TestDueIsTheFirstLateInstant(t *testing.T) {
 
 func BenchmarkLedger(b *testing.B) {
 	l := &ledger{keys: map[obligationKey]keyState{}, ended: func(*obligation, outcome) {}}
-	a, c := &ijon.Annotation{Within: time.Second}, condition{members: 0xf}
+	a, c := &probe.Annotation{Within: time.Second}, condition{members: 0xf}
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		k, at := obligationKey{by: uint64(i % 1000)}, time.Duration(i)

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
@@ -16,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -79,7 +79,7 @@ func (h *Harness) boot(m int) {
 	h.block.Credit.Listened[m] = 0
 	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
 	l.starts = append(l.starts, l.began)
-	reportEvent(ijon.Passage{Place: ijon.PlaceStart}, spec.Only(m))
+	reportEvent(probe.Passage{Place: probe.PlaceStart}, spec.Only(m))
 	must(boot(m, &l.program))
 }
 

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An auditor checks the annotations of the verb eventually. All machines report to it, and none
@@ -23,18 +23,18 @@ import (
 // cannot overtake a consequent.
 type auditor struct {
 	ledger
-	annotations []ijon.Annotation
+	annotations []probe.Annotation
 	programs    []spec.Set // the servers, by their program
 	timer       *time.Timer
 	due         time.Duration // of the next review
 }
 
-// An obligationReport is an ijon.Obligation as the harness gets it. The position follows.
+// An obligationReport is an probe.Obligation as the harness gets it. The position follows.
 type obligationReport struct {
 	abi.Visit // Call is obligationCall
-	id        ijon.ID
+	id        probe.ID
 	event     obligationEvent
-	key       [len(ijon.Obligation{}.Key)]byte
+	key       [len(probe.Obligation{}.Key)]byte
 }
 
 // obligationCall tells such a report from that of a visit.
@@ -50,13 +50,13 @@ const (
 	waivesAll
 )
 
-// reportObligation is ijon.World.Monitor in each process of a run.
-func reportObligation(o ijon.Obligation) {
+// reportObligation is probe.World.Monitor in each process of a run.
+func reportObligation(o probe.Obligation) {
 	r := obligationReport{By: o.By, id: o.ID, key: o.Key}
 	switch {
-	case o.Verb == ijon.VerbEventually:
+	case o.Verb == probe.VerbEventually:
 		r.event = opens
-	case o.Verb == ijon.VerbFulfill:
+	case o.Verb == probe.VerbFulfill:
 		r.event = fulfills
 	case o.AnyKey:
 		r.event = waivesAll
@@ -89,7 +89,7 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 		h.reviewObligations(at)
 	}
 	if r.event != timeIsUp && int(r.id) >= len(x.annotations) {
-		cannotDecide("eventually: only a machine has declared the annotation, so it is not checked (call ijon.DeclareEventually in the initializer of a package variable)")
+		cannotDecide("eventually: only a machine has declared the annotation, so it is not checked (call probe.DeclareEventually in the initializer of a package variable)")
 		return true
 	}
 	switch r.event {
@@ -108,7 +108,7 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 }
 
 func (h *Harness) newAuditor() *auditor {
-	x := &auditor{annotations: ijon.Annotations(), due: compiled.Forever}
+	x := &auditor{annotations: probe.Annotations(), due: compiled.Forever}
 	x.keys, x.ended = map[obligationKey]keyState{}, h.obligationEnded
 	var files []string
 	for i := range h.Machines {
@@ -207,22 +207,22 @@ func (h *Harness) runsRelease() bool {
 func (h *Harness) dropObligations(m int, at time.Duration) {
 	if h.auditor != nil {
 		h.auditor.deaths[m]++
-		h.auditor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != ijon.SurvivesCrash })
+		h.auditor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != probe.SurvivesCrash })
 		h.reviewObligations(at)
 	}
 }
 
 func (h *Harness) obligationEnded(o *obligation, end outcome) {
 	h.traceObligation(o, end.machine, end.at, func() string {
-		if end.how == ijon.Met {
+		if end.how == probe.Met {
 			return fmt.Sprintf("met after %v", rounded(end.at-o.opened))
 		}
 		return end.how.String()
 	})
-	if nearMiss, ok := (ijon.Run{}).Ended(o.id, end.how, end.took); ok {
+	if nearMiss, ok := (probe.Run{}).Ended(o.id, end.how, end.took); ok {
 		h.visitFor(end.machine, end.at, nearMiss)
 	}
-	if end.how == ijon.Late {
+	if end.how == probe.Late {
 		h.fail(o.check(), fmt.Sprintf("%s; not fulfilled%s within %v: from %v to %v, %s stayed up and connected",
 			h.origin(o), inParentheses(o.Consequents), o.Within, rounded(end.at-end.took), rounded(end.at), h.names.List(h.condition().members&^spec.Clients)))
 	}

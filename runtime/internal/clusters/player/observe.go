@@ -8,12 +8,15 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
+
+// observer listens to this process for the whole run.
+var observer probe.Listener
 
 // observe makes this process hand over at its end what its annotations and edges have
 // touched: it appends that to a file of the run. In place of events, of which it does
@@ -23,56 +26,58 @@ func observe(oneProcess bool) *reporter {
 	plan, err := share(nil)
 	must(err)
 	block := control.BlockOf(control.HeadOf(plan))
-	counters := ijon.Counters()
+	counters := probe.Counters()
 	clear(counters)
-	ijon.Enable()
-	ijon.Begin(0)
+	probe.Enable()
+	probe.Begin(0)
 	began, start := Now(), time.Now()
-	ijon.Clock(func() uint32 { return uint32((began + time.Since(start)) / time.Microsecond) })
+	probe.Clock(func() uint32 { return uint32((began + time.Since(start)) / time.Microsecond) })
 	aimed, places := spec.Aims(), lastVisits{}
-	ijon.OnReach(func(place ijon.ID, named bool) {
+	observer.Reach = func(place probe.ID, named bool) {
 		if aimed[place] {
 			mark(uint64(1 + place))
 		} else if named && places.rare(place, time.Since(start)) {
 			mark(0)
 		}
-	})
-	ijon.OnAgree(agree)
-	if (ijon.Run{}).Race() {
-		ijon.Run{}.OnHide(hide)
 	}
+	observer.Compare = agree
+	if (probe.Run{}).Race() {
+		observer.Hide = hide
+	}
+	probe.Run{}.Listen(&observer)
 	if plan.Watch.Annotations {
-		ijon.Trace(traceLine)
+		probe.Trace(traceLine)
 	}
 	beginHistory(block.Script.Spans)
 	if machine, _ := Machine(); machine > 0 || oneProcess { // the clients may share code with the servers
-		ijon.Run{}.Mutate(&block.Mutants)
+		probe.Run{}.Mutate(&block.Mutants)
 	}
-	ijon.Run{}.CountFaults(&block.Faults)
+	probe.Run{}.CountFaults(&block.Faults)
 	beginPassages(plan)
 	r := watchStates(plan, oneProcess)
 	os.Getenv(abi.EnvRun) // its lock takes simulated time, without which recorded runs would not repeat
 	ending := false
-	run.PassKnownAnnotations(func(v *ijon.Violation) {
+	run.PassKnownAnnotations(func(v *probe.Violation) {
 		// Only the first is recorded, as an annotation in a loop would fill the timeline.
 		if !ending && block.Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
 			record(abi.Record{Kind: abi.RecordSaid}, "", v.Error())
 		}
 	})
-	ijon.OnFail(func(v *ijon.Violation) {
+	observer.Fail = func(v *probe.Violation) {
 		if ending {
 			select {} // what happens on a dying machine does not count
 		}
 		stop(v, block)
-	})
+	}
+	probe.Run{}.Listen(&observer)
 	must(last(func() func() {
 		ending = true
 		endPassages()
-		ijon.Trace(nil)
-		ijon.Run{}.Unlisten(&historian)
-		ijon.Run{}.Unlisten(&listener)
-		ijon.Run{}.ObserveSites(ijon.SiteObserver{})
-		ijon.End()
+		probe.Trace(nil)
+		probe.Run{}.Unlisten(&historian)
+		probe.Run{}.Unlisten(&listener)
+		probe.Run{}.ObserveSites(probe.SiteObserver{})
+		probe.End()
 		all := control.EncodeFeedback(counters)
 		return func() {
 			if plan.Watch.Census {
@@ -87,7 +92,7 @@ func observe(oneProcess bool) *reporter {
 	return r
 }
 
-// traceLine records a line of ijon.Trace: an annotation, or what the program logs by ijon.Logf.
+// traceLine records a line of probe.Trace: an annotation, or what the program logs by probe.Logf.
 func traceLine(line string) {
 	if strings.HasPrefix(line, "    ijon ") {
 		record(abi.Record{Kind: abi.RecordAnnotation}, "", line)
@@ -97,8 +102,8 @@ func traceLine(line string) {
 }
 
 // stop ends this process like a panic that is not recovered.
-func stop(v *ijon.Violation, b *control.Block) {
-	ijon.Violated(v.Oracle)
+func stop(v *probe.Violation, b *control.Block) {
+	probe.Violated(v.Oracle)
 	machine, _ := Machine()
 	b.Status.Violator |= spec.Only(machine)
 	message := strings.ReplaceAll(v.Error(), "\n", "\n\t") // as the Go runtime indents it
@@ -108,10 +113,10 @@ func stop(v *ijon.Violation, b *control.Block) {
 }
 
 // lastVisits are when the program has come to each place last.
-type lastVisits map[ijon.ID]time.Duration
+type lastVisits map[probe.ID]time.Duration
 
 // rare notes a visit. It reports whether there was none for a second.
-func (v lastVisits) rare(place ijon.ID, at time.Duration) bool {
+func (v lastVisits) rare(place probe.ID, at time.Duration) bool {
 	last, seen := v[place]
 	v[place] = at
 	return !seen || at-last > time.Second

@@ -5,11 +5,11 @@ package player
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file sends to the harness what suspicions wait for: the passages of annotations, and the events of the world.
@@ -34,10 +34,10 @@ type passageLog struct {
 	cut      spec.Set      // the machines that have had a partition, and no heal since
 }
 
-// A passageReport is an ijon.Passage as the harness gets it. The harness adds the node and the moment.
+// A passageReport is an probe.Passage as the harness gets it. The harness adds the node and the moment.
 type passageReport struct {
 	abi.Visit // Call is passageCall
-	passage   ijon.Passage
+	passage   probe.Passage
 	on        spec.Set // only an event of the world has several machines
 	request   int      // as in a monitor.Moment
 }
@@ -52,7 +52,8 @@ const reportsPerStop = 4096
 // beginPassages is called in each process of a run.
 func beginPassages(plan *abi.Plan) {
 	passages = passageLog{plan: plan}
-	ijon.Run{}.OnPassage(reportPassage)
+	observer.Passage = reportPassage
+	probe.Run{}.Listen(&observer)
 }
 
 func (l *passageLog) misses() *control.Misses {
@@ -60,8 +61,8 @@ func (l *passageLog) misses() *control.Misses {
 }
 
 // reportPassage reports an annotation. A server stands still there if a step waits for a stage at that place.
-func reportPassage(p ijon.Passage) {
-	defer ijon.Hide()()
+func reportPassage(p probe.Passage) {
+	defer probe.Hide()()
 	m, _ := Machine()
 	if m < 0 || p.Missed != 0 && passages.misses().Defer(m, &p) {
 		return
@@ -77,9 +78,9 @@ func reportPassage(p ijon.Passage) {
 }
 
 // reportEvent reports an event of the world on some machines, if a suspicion waits for it. Only the harness calls it.
-func reportEvent(p ijon.Passage, on spec.Set) {
-	if on != 0 && (ijon.Run{}).Awaits(p.Place) {
-		defer ijon.Hide()()
+func reportEvent(p probe.Passage, on spec.Set) {
+	if on != 0 && (probe.Run{}).Awaits(p.Place) {
+		defer probe.Hide()()
 		passageReport{passage: p, on: on}.send(0)
 	}
 }
@@ -100,7 +101,7 @@ func (r passageReport) send(from int) {
 
 // A Request is an operation that has begun, as suspicions see it. The zero value is one for which none waits.
 type Request struct {
-	values [ijon.MaxValues]uint64
+	values [probe.MaxValues]uint64
 	on     spec.Set
 }
 
@@ -108,25 +109,27 @@ type Request struct {
 // at the clients.
 func BeginRequest(operation, machine string) Request {
 	h := passages.harness
-	if h == nil || !(ijon.Run{}).Awaits(ijon.PlaceRequest) && !(ijon.Run{}).Awaits(ijon.PlaceAnswer) {
+	if h == nil || !(probe.Run{}).Awaits(probe.PlaceRequest) && !(probe.Run{}).Awaits(probe.PlaceAnswer) {
 		return Request{}
 	}
 	passages.requests++
 	m := max(0, h.names.Number(machine))
-	r := Request{[ijon.MaxValues]uint64{ijon.TextValue(operation), passages.requests}, spec.Only(m)}
+	r := Request{[probe.MaxValues]uint64{probe.TextValue(operation), passages.requests}, spec.Only(m)}
 	if m == 0 || h.lives[m].up {
-		reportEvent(ijon.Passage{Place: ijon.PlaceRequest, Values: r.values}, r.on)
+		reportEvent(probe.Passage{Place: probe.PlaceRequest, Values: r.values}, r.on)
 	}
 	return r
 }
 
 // Answer reports that the operation has succeeded.
-func (r Request) Answer() { reportEvent(ijon.Passage{Place: ijon.PlaceAnswer, Values: r.values}, r.on) }
+func (r Request) Answer() {
+	reportEvent(probe.Passage{Place: probe.PlaceAnswer, Values: r.values}, r.on)
+}
 
 // awaitFaults makes sure that reportFaults is called when the next fault begins or ends that is an event of the world.
 func (h *Harness) awaitFaults() {
-	awaits := ijon.Run{}.Awaits
-	if !awaits(ijon.PlacePartition) && !awaits(ijon.PlaceHeal) && !awaits(ijon.PlacePowerCut) {
+	awaits := probe.Run{}.Awaits
+	if !awaits(probe.PlacePartition) && !awaits(probe.PlaceHeal) && !awaits(probe.PlacePowerCut) {
 		return
 	}
 	next := time.Duration(compiled.Open)
@@ -168,9 +171,9 @@ func (h *Harness) reportFaults() {
 	}
 	cut := passages.cut | isolated
 	passages.reported, passages.cut = now, cut&stillCut
-	reportEvent(ijon.Passage{Place: ijon.PlacePowerCut}, unpowered)
-	reportEvent(ijon.Passage{Place: ijon.PlacePartition}, isolated)
-	reportEvent(ijon.Passage{Place: ijon.PlaceHeal}, cut&^stillCut)
+	reportEvent(probe.Passage{Place: probe.PlacePowerCut}, unpowered)
+	reportEvent(probe.Passage{Place: probe.PlacePartition}, isolated)
+	reportEvent(probe.Passage{Place: probe.PlaceHeal}, cut&^stillCut)
 	h.awaitFaults()
 }
 

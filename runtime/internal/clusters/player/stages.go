@@ -8,43 +8,43 @@ import (
 	"strconv"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A judge matches the passages of all machines with the suspicions. The harness makes visits of what comes of that: of
 // each stage that a run passes, of its near misses, and of the records of its max or min.
 type judge struct {
-	suspicions []*ijon.Suspicion
-	passes     [][ijon.MaxStages]int // how often the run has passed each stage
-	violated   map[string]bool       // the checks that have failed as known
-	passed     []passedStage         // for a timeline with annotations
-	metRelease bool                  // a stage was passed while a machine had a version without annotations
+	suspicions []*probe.Suspicion
+	passes     [][probe.MaxStages]int // how often the run has passed each stage
+	violated   map[string]bool        // the checks that have failed as known
+	passed     []passedStage          // for a timeline with annotations
+	metRelease bool                   // a stage was passed while a machine had a version without annotations
 	moment     int32
 
-	matching bool              // it is in ijon.Run.Match
-	stages   []string          // that the latest passage has passed
-	records  []ijon.NamedVisit // that it has set
+	matching bool               // it is in probe.Run.Match
+	stages   []string           // that the latest passage has passed
+	records  []probe.NamedVisit // that it has set
 }
 
 // A passedStage is a passage that has taken an attempt further.
 type passedStage struct {
-	ijon.Passage
-	suspicion      *ijon.Suspicion
+	probe.Passage
+	suspicion      *probe.Suspicion
 	stage, machine int
 	at             time.Duration
 }
 
 func (l *passageLog) ownJudge() *judge {
 	if l.judge == nil {
-		all := ijon.Run{}.Suspicions()
-		l.judge = &judge{suspicions: all, passes: make([][ijon.MaxStages]int, len(all)), violated: map[string]bool{}}
+		all := probe.Run{}.Suspicions()
+		l.judge = &judge{suspicions: all, passes: make([][probe.MaxStages]int, len(all)), violated: map[string]bool{}}
 	}
 	return l.judge
 }
@@ -70,15 +70,15 @@ func (h *Harness) passed(from int, at time.Duration, message string) bool {
 
 // crashed matches the end of a process.
 func (h *Harness) crashed(m int, at time.Duration, lostPower bool) {
-	if !(ijon.Run{}).Awaits(ijon.PlaceCrash) && !(ijon.Run{}).Awaits(ijon.PlacePowerCut) {
+	if !(probe.Run{}).Awaits(probe.PlaceCrash) && !(probe.Run{}).Awaits(probe.PlacePowerCut) {
 		return
 	}
 	h.matchMisses(at)
 	passages.ownJudge().moment++
 	if lostPower {
-		h.pass(m, at, &passageReport{passage: ijon.Passage{Place: ijon.PlacePowerCut}})
+		h.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlacePowerCut}})
 	}
-	h.pass(m, at, &passageReport{passage: ijon.Passage{Place: ijon.PlaceCrash}})
+	h.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlaceCrash}})
 }
 
 // pass matches a passage of a machine, and makes its visits. It answers the machine if that stands still.
@@ -88,7 +88,7 @@ func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
 	for _, name := range j.stages {
 		v, moment := abi.Visit{Name: monitor.Key(name)}, h.reporter.moment(m)
 		moment.Request = r.request
-		h.block.Monitor.See(&v, &ijon.NamedVisit{Name: name}, moment)
+		h.block.Monitor.See(&v, &probe.NamedVisit{Name: name}, moment)
 		if h.waiting != nil && matches(&h.shared.Trigger, &v) {
 			fires = true
 			h.block.Status.OnClients = h.block.Status.OnClients || m == 0 && !spec.Set(h.shared.Trigger.Machines).Has(0)
@@ -104,25 +104,25 @@ func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
 }
 
 // match takes the attempts further that wait for a passage, in no simulated time.
-func (h *Harness) match(m int, at time.Duration, p ijon.Passage) (violation *ijon.Violation) {
-	defer ijon.Hide()()
+func (h *Harness) match(m int, at time.Duration, p probe.Passage) (violation *probe.Violation) {
+	defer probe.Hide()()
 	j := passages.ownJudge()
-	p.Node, p.Moment = ijon.TextValue(h.names[m]), j.moment
+	p.Node, p.Moment = probe.TextValue(h.names[m]), j.moment
 	j.stages, j.records = nil, nil
 	aside(func() {
 		j.matching = true
-		violation = ijon.Run{}.Match(&p, func(a ijon.Advance) { h.advanced(m, at, &p, a) })
+		violation = probe.Run{}.Match(&p, func(a probe.Advance) { h.advanced(m, at, &p, a) })
 		j.matching = false
 	})
 	return violation
 }
 
 // advanced notes the progress of a suspicion.
-func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Advance) {
+func (h *Harness) advanced(m int, at time.Duration, p *probe.Passage, a probe.Advance) {
 	j := passages.judge
 	s := j.suspicions[a.Suspicion]
 	if a.Distance > 0 {
-		near := ijon.NamedVisit{Name: compiled.NearName(s, a.Stage), Value: strconv.FormatUint(a.Distance, 10), Holds: true, Rank: math.MaxUint32 - a.Distance}
+		near := probe.NamedVisit{Name: compiled.NearName(s, a.Stage), Value: strconv.FormatUint(a.Distance, 10), Holds: true, Rank: math.MaxUint32 - a.Distance}
 		j.records = append(j.records, near)
 		return
 	}
@@ -130,7 +130,7 @@ func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Adva
 	j.stages = append(j.stages, name)
 	*passes++
 	j.metRelease = j.metRelease || h.runsRelease()
-	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end ijon.Stage) bool { return end.Place >= 0 }) {
+	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end probe.Stage) bool { return end.Place >= 0 }) {
 		cannotDecide("seq " + s.Name + ": a machine has run a release, which does not report the annotation after ! (leave out the versions with @)")
 	}
 	if h.script.Watch.Annotations {
@@ -147,7 +147,7 @@ func (h *Harness) advanced(m int, at time.Duration, p *ijon.Passage, a ijon.Adva
 
 // takes keeps a visit that the matcher itself makes, and reports whether it has. Such a record belongs to the machine of
 // the passage, and not to that of the harness. The judge may be nil.
-func (j *judge) takes(seen ijon.NamedVisit) bool {
+func (j *judge) takes(seen probe.NamedVisit) bool {
 	if j == nil || !j.matching {
 		return false
 	}
@@ -156,7 +156,7 @@ func (j *judge) takes(seen ijon.NamedVisit) bool {
 }
 
 // failNever fails the run for a suspicion that must never be complete. The violation may be nil.
-func (h *Harness) failNever(m int, v *ijon.Violation) {
+func (h *Harness) failNever(m int, v *probe.Violation) {
 	if v != nil && !passages.judge.violated[v.Oracle] { // a known one in a loop would fill the timeline
 		passages.judge.violated[v.Oracle] = true
 		h.fail(v.Oracle, "on "+h.names[m]+inParentheses(v.Pos)+v.Detail)
@@ -174,7 +174,7 @@ func (h *Harness) matchMisses(at time.Duration) {
 // settlePassages matches at the end of a run what has not arrived: a client may have passed a stage just before its check
 // fails. What servers have sent is still on its way only if no client can know of it. The argument is called with
 // the result of each match.
-func (h *Harness) settlePassages(never func(m int, v *ijon.Violation)) {
+func (h *Harness) settlePassages(never func(m int, v *probe.Violation)) {
 	for len(passages.own) > 0 {
 		r := passages.own[0]
 		passages.own = passages.own[1:]
@@ -192,7 +192,7 @@ func endPassages() {
 	if h == nil {
 		return
 	}
-	h.settlePassages(func(int, *ijon.Violation) {})
+	h.settlePassages(func(int, *probe.Violation) {})
 	if passages.judge != nil && h.script.Watch.Annotations {
 		aside(h.markStages)
 	}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -22,7 +22,7 @@ import (
 // answered, some 200 µs later. So a fault hits it at that very statement.
 type states struct {
 	holdings []holding // the latest last
-	meetings ijon.Meetings
+	meetings probe.Meetings
 	records  map[recordKey]uint64 // the best rank of the run
 
 	waiting *compiled.Step
@@ -121,7 +121,7 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 	t := &h.shared.Trigger
 	fires := s != nil && v.Group == 0 && v.matches(t) && (best || t.Value != 0)
 	if v.Group != 0 {
-		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
+		fires = h.met(m, at, probe.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
 	if v.Stops || v.asks {
 		h.respond(m, v, fires)
@@ -155,7 +155,7 @@ func (h *Harness) respond(m int, v *visitReport, fires bool) {
 }
 
 // visitFor is reporter.visit for a new record that only the harness sees. Its machine has gone on.
-func (h *Harness) visitFor(m int, at time.Duration, seen ijon.NamedVisit) {
+func (h *Harness) visitFor(m int, at time.Duration, seen probe.NamedVisit) {
 	t, v := &h.shared.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value), Changed: true}
 	if h.script.Watch.Census && m > 0 {
 		record(abi.Record{Kind: abi.RecordChanged, Machine: uint8(m), At: int64(at)}, seen.Name, seen.Value)
@@ -198,7 +198,7 @@ func (s *visitReport) matches(t *abi.Trigger) bool {
 
 // met crosses a sample with those of the other machines, and reports whether that hits the
 // trigger of the waiting step.
-func (h *Harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) {
+func (h *Harness) met(m int, at time.Duration, sample probe.Sample) (fires bool) {
 	s := h.waiting
 	visits, never := h.meetings.Add(m, sample)
 	for _, v := range visits {

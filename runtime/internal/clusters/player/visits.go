@@ -7,11 +7,11 @@ import (
 	"slices"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A reporter tells the harness of the visits that it has asked for. It runs in the process
@@ -36,19 +36,19 @@ type visitLog struct {
 const censusCap = 200
 
 // listener passes visits to the reporter of this process.
-var listener ijon.Listener
+var listener probe.Listener
 
 // watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
 // instances: those of other processes are known to the harness only.
 func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
-	listener = ijon.Listener{
+	listener = probe.Listener{
 		Texts: plan.Watch.Values || plan.Watch.Census, EnumNames: r.block.Script.Names,
 		Period: &r.block.Status.Period, EndsProcess: true,
 	}
-	var sites ijon.SiteObserver
+	var sites probe.SiteObserver
 	if plan.Watch.Visits || plan.Watch.Census {
-		listener.Kinds, listener.Visit, sites.Site = ijon.NamedKinds, r.hear, r.site
+		listener.Kinds, listener.Visit, sites.Site = probe.NamedKinds, r.hear, r.site
 	}
 	if r.block.Experiment.Sites {
 		sites.Site = r.site
@@ -63,9 +63,9 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	}
 	must(onDiskCalls(diskCall))
 	r.beginTrail()
-	ijon.Run{}.Listen(&listener)
-	ijon.Run{}.ObserveSites(sites)
-	ijon.Run{}.Simulate(worldOf(plan))
+	probe.Run{}.Listen(&listener)
+	probe.Run{}.ObserveSites(sites)
+	probe.Run{}.Simulate(worldOf(plan))
 	return r
 }
 
@@ -89,13 +89,13 @@ func (l *visitLog) change(name, by, value uint64) bool {
 	return !known || old != value
 }
 
-func (r *reporter) hear(v ijon.Visit) {
+func (r *reporter) hear(v probe.Visit) {
 	if seen, ok := v.Named(); ok && !passages.judge.takes(seen) {
 		r.visit(seen)
 	}
 }
 
-func (r *reporter) visit(seen ijon.NamedVisit) {
+func (r *reporter) visit(seen probe.NamedVisit) {
 	t, v := &r.plan.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value), By: seen.By}
 	m, l := r.log()
 	if m < 0 {
@@ -121,7 +121,7 @@ func (r *reporter) visit(seen ijon.NamedVisit) {
 // site is visit for a site. Unless that is the trigger it does not allocate: a steered run hears of
 // more sites than its replay, and must have the same heap.
 func (r *reporter) site(site int) {
-	if (ijon.Run{}).Race() {
+	if (probe.Run{}).Race() {
 		defer hide()()
 	}
 	m, l := r.log()
@@ -172,7 +172,7 @@ func (r *reporter) tracked(name uint64) bool {
 
 // count records a visit for a census. Changes are counted apart, as they may be rare where
 // visits are not. A disk call has the hash of its stack.
-func (l *visitLog) count(v *abi.Visit, seen ijon.NamedVisit, stack uint64) {
+func (l *visitLog) count(v *abi.Visit, seen probe.NamedVisit, stack uint64) {
 	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
 	if v.Changed {
 		key[1], kind = ^key[1], abi.RecordChanged
@@ -188,8 +188,8 @@ func (l *visitLog) count(v *abi.Visit, seen ijon.NamedVisit, stack uint64) {
 	}
 }
 
-func (r *reporter) sample(s ijon.Sample) {
-	hash := ijon.Hash
+func (r *reporter) sample(s probe.Sample) {
+	hash := probe.Hash
 	for _, bin := range s.Bins {
 		hash = hash*0x100000001b3 ^ uint64(bin)
 	}

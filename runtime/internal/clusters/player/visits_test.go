@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestRareVisits(t *testing.T) {
 	v := lastVisits{}
 	for _, visit := range []struct {
-		place ijon.ID
+		place probe.ID
 		at    time.Duration
 		rare  bool
 	}{

@@ -9,9 +9,9 @@ import (
 	"syscall"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestInjected(t *testing.T) {
@@ -36,7 +36,7 @@ func TestInjected(t *testing.T) {
 		{"another error", 1, 15, io.ErrUnexpectedEOF, false},
 		{"no error", 1, 15, 7, false},
 	} {
-		if got := injected(faults, c.machine, c.at, ijon.Details{"id": 1, "err": c.detail}); got != c.want {
+		if got := injected(faults, c.machine, c.at, probe.Details{"id": 1, "err": c.detail}); got != c.want {
 			t.Errorf("%s: got %v", c.name, got)
 		}
 	}

@@ -10,12 +10,12 @@ import (
 	"os"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -60,7 +60,7 @@ func settingsOf(input []byte) func(scope.Setting) string {
 		if header[plainByte] == 0 {
 			return s.Values[0]
 		}
-		return s.Values[ijon.HashString(seed, s.Name)>>32%uint64(len(s.Values))]
+		return s.Values[probe.HashString(seed, s.Name)>>32%uint64(len(s.Values))]
 	}
 }
 
@@ -240,7 +240,7 @@ const (
 // window makes a step wait for a rare operation, or for aimed code, while the event lasts.
 func (c *converter) window(s *scenario.Step, e event) {
 	s.When = &scenario.Trigger{Kind: scenario.Rare, On: s.Target, Nth: 1, Until: e.at + e.lasts}
-	if c.aimed && (!e.crashesSoon() || ijon.HashUint(c.seed, e.seed)%rareOneIn != 0) {
+	if c.aimed && (!e.crashesSoon() || probe.HashUint(c.seed, e.seed)%rareOneIn != 0) {
 		s.When.Kind = scenario.Aimed
 	}
 	s.Target, s.For = scenario.Target{Kind: scenario.It}, scenario.Open

@@ -3,9 +3,9 @@
 package schedule
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -38,8 +38,8 @@ const (
 )
 
 // Layout returns how an engine is to see the inputs of the cluster.
-func Layout(c *scope.Spec) ijon.Layout {
-	l := ijon.Layout{
+func Layout(c *scope.Spec) probe.Layout {
+	l := probe.Layout{
 		Header: headerBytes, Record: recordBytes, Most: maxEvents, Random: randomRuns, Scenarios: true,
 		Nodes: func([]byte) int { return len(c.Machines) },
 	}
@@ -59,15 +59,15 @@ func Layout(c *scope.Spec) ijon.Layout {
 	return l
 }
 
-func (k *kind) describe() ijon.Kind {
-	d := ijon.Kind{Name: k.action.Verb, Weight: k.Weight, Fields: []ijon.Field{ijon.FieldNode}}
+func (k *kind) describe() probe.Kind {
+	d := probe.Kind{Name: k.action.Verb, Weight: k.Weight, Fields: []probe.Field{probe.FieldNode}}
 	switch {
 	case k.verb == scenario.Wait:
 		d.Idle, d.Fields = true, nil
 	case k.Shape == fault.Soon:
 		d.Name += " soon"
 	case k.Shape == fault.ToOne:
-		d.Fields = append(d.Fields, ijon.FieldNode)
+		d.Fields = append(d.Fields, probe.FieldNode)
 	case k.Shape == fault.Halves:
 		d.Name, d.Fields = d.Name+" halves", nil
 	case k.Shape == fault.ToClients:

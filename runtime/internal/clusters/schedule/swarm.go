@@ -6,9 +6,9 @@ import (
 	"math"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -193,7 +193,7 @@ func (w *swarm) made(resource string, requests []request) bool {
 // uses reports whether the run gives values to an optional argument. It does so for all
 // operations that have one of that name.
 func (w *swarm) uses(a *operation.Arg) bool {
-	return ijon.HashString(w.salt, a.Name)>>32%w.optional == 0
+	return probe.HashString(w.salt, a.Name)>>32%w.optional == 0
 }
 
 // fresh draws the arguments of a request.
@@ -217,7 +217,7 @@ func (w *swarm) fresh(o *operation.Operation) (args scenario.Choices) {
 // arguments that have these.
 func (w *swarm) value(a *operation.Arg) string {
 	n := len(a.Values)
-	h := ijon.HashString(^w.salt, a.Values[0]) >> 32
+	h := probe.HashString(^w.salt, a.Values[0]) >> 32
 	if few := 1 + int(h%3); few < 3 && few < n && operation.IsName(a.Values[0]) {
 		return a.Values[(int(h/3%uint64(n))+w.rng.Intn(few))%n]
 	}

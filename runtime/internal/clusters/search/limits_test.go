@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -70,7 +70,7 @@ func shaped(change func(*testcluster.Cluster)) *testcluster.Cluster {
 func TestEveryRunKeepsToTheLimitsAndReplays_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	for name, change := range shapes {
-		change, seed := change, ijon.HashString(0, name)
+		change, seed := change, probe.HashString(0, name)
 		t.Run(name, func(t *testing.T) {
 			start(t, shaped(change), seed).run(150).Crosses()
 			start(t, shaped(change), seed, inMode(wire.SteerOff)).run(4)

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
@@ -20,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -275,11 +275,11 @@ func ProgramFile(path string) string {
 }
 
 // Aims returns the places at which the search is aimed, such as code that has changed.
-func Aims() map[ijon.ID]bool {
-	places := map[ijon.ID]bool{}
-	for id, a := range ijon.Annotations() {
-		if a.Goal == ijon.ChangeGoal && !a.IsProbe() {
-			places[ijon.ID(id)] = true
+func Aims() map[probe.ID]bool {
+	places := map[probe.ID]bool{}
+	for id, a := range probe.Annotations() {
+		if a.Goal == probe.ChangeGoal && !a.IsProbe() {
+			places[probe.ID(id)] = true
 		}
 	}
 	return places

@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -64,7 +64,7 @@ func Lock(steps int) *Cluster {
 	c := Servers(3, UsualFaults)
 	c.Snapshots = true
 	for i := range steps {
-		c.Secret = append(c.Secret, verbs[ijon.HashUint(1, uint64(i))%uint64(len(verbs))])
+		c.Secret = append(c.Secret, verbs[probe.HashUint(1, uint64(i))%uint64(len(verbs))])
 	}
 	return c
 }
@@ -98,16 +98,16 @@ func (c *Cluster) Features() feature.Config {
 	for i := 0; c.Staged && i <= len(c.Secret); i++ {
 		f.Topics = append(f.Topics, feature.Topic{
 			Name: stageName(1 + i), Weight: 1, Written: true, Spans: true,
-			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret), Stage: new(ijon.Stage),
+			Suspicion: "lock", Passed: 1 + i, Completes: i == len(c.Secret), Stage: new(probe.Stage),
 		})
 	}
 	for i := 0; i < c.Crowd; i++ {
 		f.Topics = append(f.Topics, feature.Topic{Name: "crowd " + strconv.Itoa(i), Weight: 1})
 	}
 	f.Topics = append(f.Topics, feature.SystemCalls()...)
-	kinds := [numSites]ijon.SiteKind{PutGap: ijon.SiteGap, SealGap: ijon.SiteGap, BackgroundGap: ijon.SiteGap, BackgroundLog: ijon.SiteLog}
+	kinds := [numSites]probe.SiteKind{PutGap: probe.SiteGap, SealGap: probe.SiteGap, BackgroundGap: probe.SiteGap, BackgroundLog: probe.SiteLog}
 	for i, kind := range kinds {
-		f.Sites = append(f.Sites, ijon.Site{Kind: kind, Func: SiteFunc, After: Statement(i)})
+		f.Sites = append(f.Sites, probe.Site{Kind: kind, Func: SiteFunc, After: Statement(i)})
 	}
 	return f
 }
@@ -158,7 +158,7 @@ func (c *Cluster) Play(s *scenario.Scenario, wants *monitor.Wants) (generate.Sto
 		c.monitor.Reset()
 		c.world = newWorld(c, s, &c.monitor)
 		if c.FailOneIn > 0 && c.Runs%c.FailOneIn == 0 {
-			c.world.failsAt = time.Duration(1+ijon.HashUint(1, uint64(c.Runs))%300) * tick
+			c.world.failsAt = time.Duration(1+probe.HashUint(1, uint64(c.Runs))%300) * tick
 		}
 	}
 	w := c.world

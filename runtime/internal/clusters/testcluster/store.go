@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -91,7 +91,7 @@ func (w *world) call(s *scenario.Step, machine int) {
 	case s.Name == "Repair", s.Name == "Export" && !(b.filled && b.sealed):
 		*failure = "refused"
 	case s.Name == "Export":
-		v.NamedVisit = ijon.NamedVisit{Name: "exported"}
+		v.NamedVisit = probe.NamedVisit{Name: "exported"}
 		w.expect(v)
 	case s.Name == "Put":
 		b.filled, v.kind, v.site = true, scenario.Func, PutGap

@@ -8,13 +8,13 @@ import (
 	"strconv"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -62,7 +62,7 @@ type world struct {
 
 // A visit is that of a state, a site or a rare system call.
 type visit struct {
-	ijon.NamedVisit
+	probe.NamedVisit
 	kind    scenario.StateKind
 	site    int
 	at      time.Duration
@@ -191,12 +191,12 @@ func (w *world) runningServer() int {
 	return -1
 }
 
-func (w *world) recordVisit() ijon.NamedVisit {
+func (w *world) recordVisit() probe.NamedVisit {
 	if w.cluster.Staged {
-		return ijon.NamedVisit{Name: stageName(w.record)}
+		return probe.NamedVisit{Name: stageName(w.record)}
 	}
 	until := w.cluster.Until
-	return ijon.NamedVisit{Name: "step", Value: strconv.Itoa(w.record), Rank: uint64(w.record), Retired: until > 0 && w.record >= until}
+	return probe.NamedVisit{Name: "step", Value: strconv.Itoa(w.record), Rank: uint64(w.record), Retired: until > 0 && w.record >= until}
 }
 
 // exchangeHeartbeats lets the leader send to all servers that work, and those answer. The next server takes over

@@ -7,11 +7,11 @@ import (
 	"path"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -48,7 +48,7 @@ func (t *transcript) censusFrame(f *abi.Record, r wire.Record) {
 	case control.RecordReached, control.RecordLastSite:
 		var reach control.Reach
 		copy(control.BytesOf(&reach), r.Text)
-		s := ijon.Sites()[f.Count]
+		s := probe.Sites()[f.Count]
 		r.Name, r.Text, r.Pos, r.Site = s.Func, s.After, s.Pos, s.Kind
 		r.Request, r.Stack = int(reach.Request), t.census.hashes[reach.Stack]
 	case control.RecordLastCall:
@@ -100,7 +100,7 @@ func (c *census) ofSystem(frames []crash.Frame) (stack []wire.Frame) {
 func (c *census) shown(f crash.Frame) string {
 	if c.files == nil {
 		c.files = map[source]string{}
-		for _, s := range ijon.Sites() {
+		for _, s := range probe.Sites() {
 			file := s.Pos[:strings.LastIndexByte(s.Pos, ':')]
 			c.files[sourceOf(s.Func, file)] = file
 		}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
@@ -19,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -135,7 +135,7 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		trigger.On = scenario.Machines(text)
 		r.Kind, r.Text = wire.Injected, "when "+trigger.String()
 		if f.Count > 0 {
-			r.Name = ijon.Sites()[f.Count-1].Pos
+			r.Name = probe.Sites()[f.Count-1].Pos
 			r.Text += " (" + r.Name + ")"
 		}
 	case abi.RecordMissed, abi.RecordVacant:

@@ -9,10 +9,10 @@ import (
 	"syscall"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -29,7 +29,7 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 	case kind == wire.PointTrigger || kind == wire.PointActed:
 		p.Number, p.Step = 0, int(f.Step)
 	case kind == wire.PointSite:
-		p.Name = ijon.Sites()[head.Site-1].After
+		p.Name = probe.Sites()[head.Site-1].After
 	case kind == wire.PointPrint:
 		if last := len(t.Records) - 1; last >= 0 && t.Records[last].Kind == wire.Printed && t.Records[last].Machine == p.Machine {
 			t.Records[last].Stack = p.Stack

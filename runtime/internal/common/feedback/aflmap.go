@@ -5,8 +5,8 @@ package feedback
 import (
 	"math/bits"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/afl"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An AFLMap puts what a run has touched into the map that a tool of AFL++
@@ -20,7 +20,7 @@ type AFLMap struct {
 }
 
 func NewAFLMap(c *afl.Child) *AFLMap {
-	ijon.Run{}.NotePairs(false)
+	probe.Run{}.NotePairs(false)
 	return &AFLMap{Settings: c.Settings, area: c.Area, best: c.Slots, notes: NewNotes(c.Goal)}
 }
 
@@ -42,7 +42,7 @@ func (p *AFLMap) values() {
 	if !p.Set {
 		return
 	}
-	for _, v := range p.feedback.Maps[ijon.Values] {
+	for _, v := range p.feedback.Maps[probe.Values] {
 		if !p.notes.Muted(v.ID) {
 			p.raise(v.Element, byteOf(v.Value))
 		}
@@ -53,9 +53,9 @@ func (p *AFLMap) bins() {
 	if !p.Bins {
 		return
 	}
-	for _, b := range p.feedback.Maps[ijon.Bins] {
+	for _, b := range p.feedback.Maps[probe.Bins] {
 		if !p.notes.Muted(b.ID) {
-			p.raise(feature(saltMaps+uint64(ijon.Bins), b.Element, 0), 1)
+			p.raise(feature(saltMaps+uint64(probe.Bins), b.Element, 0), 1)
 		}
 	}
 }
@@ -66,7 +66,7 @@ func (p *AFLMap) levels() {
 	if !p.Levels {
 		return
 	}
-	for _, s := range p.feedback.Maps[ijon.Slots] {
+	for _, s := range p.feedback.Maps[probe.Slots] {
 		if !p.notes.Muted(s.ID) {
 			level := p.level(s)
 			p.raise(slotHash(s)+level/8, classLeast[level%8])
@@ -77,7 +77,7 @@ func (p *AFLMap) levels() {
 // maxima raises the slots of IJON, which are never cleared: the tool keeps the
 // input that came with the best value of each.
 func (p *AFLMap) maxima() {
-	for _, s := range p.feedback.Maps[ijon.Slots] {
+	for _, s := range p.feedback.Maps[probe.Slots] {
 		if p.notes.Muted(s.ID) {
 			continue
 		}
@@ -92,15 +92,15 @@ func (p *AFLMap) maxima() {
 
 // slotIndex is the number of an annotation as long as it has no keys, so that
 // each of the first 512 has a slot of its own.
-func slotIndex(s ijon.Touch) uint64 {
+func slotIndex(s probe.Touch) uint64 {
 	if s.Element == 0 {
 		return uint64(s.ID)
 	}
 	return slotHash(s)
 }
 
-func slotHash(s ijon.Touch) uint64 {
-	return feature(saltMaps+uint64(ijon.Slots), uint64(s.ID), s.Element)
+func slotHash(s probe.Touch) uint64 {
+	return feature(saltMaps+uint64(probe.Slots), uint64(s.ID), s.Element)
 }
 
 // raise makes a byte of the area n, unless it is more.
@@ -109,11 +109,11 @@ func (p *AFLMap) raise(at uint64, n byte) {
 	*b = max(*b, n)
 }
 
-func (p *AFLMap) level(s ijon.Touch) uint64 {
+func (p *AFLMap) level(s probe.Touch) uint64 {
 	if s.Retired {
 		return retiredLevel
 	}
-	if p.notes.Annotation(s.ID).Kind == ijon.KindFloat {
+	if p.notes.Annotation(s.ID).Kind == probe.KindFloat {
 		return s.Value >> 49 // sign, exponent and three bits: eight levels to the octave
 	}
 	return level(s.Value)

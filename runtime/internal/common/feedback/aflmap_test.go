@@ -6,8 +6,8 @@ import (
 	"math"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/afl"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // slotValue is the value of a slot for an integer, as the runtime has it.
@@ -59,9 +59,9 @@ func TestSmallValuesHaveLevelsOfTheirOwn(t *testing.T) {
 // projected is the map after a run of body.
 func projected(t *testing.T, p *AFLMap, body func()) *AFLMap {
 	t.Helper()
-	ijon.Begin(1)
+	probe.Begin(1)
 	body()
-	ijon.End()
+	probe.End()
 	p.Fill()
 	return p
 }
@@ -84,26 +84,26 @@ func newTestMap(channels ...string) *AFLMap {
 }
 
 var (
-	aflMax   = ijon.Declare(ijon.VerbMax, "afl max", ijon.KindInt)
-	aflFloat = ijon.Declare(ijon.VerbMax, "afl float", ijon.KindFloat)
-	aflSet   = ijon.Declare(ijon.VerbSet, "afl set")
-	aflInc   = ijon.Declare(ijon.VerbInc, "afl inc")
-	aflCover = ijon.Declare(ijon.VerbCover, "afl cover")
+	aflMax   = probe.Declare(probe.VerbMax, "afl max", probe.KindInt)
+	aflFloat = probe.Declare(probe.VerbMax, "afl float", probe.KindFloat)
+	aflSet   = probe.Declare(probe.VerbSet, "afl set")
+	aflInc   = probe.Declare(probe.VerbInc, "afl inc")
+	aflCover = probe.Declare(probe.VerbCover, "afl cover")
 )
 
 // report reports something in every channel.
 func report() {
-	ijon.MaxInt(aflMax, 0, 5)
-	ijon.MaxFloat(aflFloat, 0, math.Pi)
-	ijon.SetTuple(aflSet, ijon.HashUint(ijon.Hash, 3))
+	probe.MaxInt(aflMax, 0, 5)
+	probe.MaxFloat(aflFloat, 0, math.Pi)
+	probe.SetTuple(aflSet, probe.HashUint(probe.Hash, 3))
 	for range 300 {
-		ijon.Inc(aflInc, ijon.Hash)
+		probe.Inc(aflInc, probe.Hash)
 	}
-	ijon.Cover(aflCover)
+	probe.Cover(aflCover)
 }
 
 func TestChannelsAreProjected(t *testing.T) {
-	ijon.Enable()
+	probe.Enable()
 	for _, c := range []struct {
 		channel      string
 		bytes, slots int
@@ -127,32 +127,32 @@ func TestChannelsAreProjected(t *testing.T) {
 }
 
 func TestSlotsAreOnlyRaised(t *testing.T) {
-	ijon.Enable()
+	probe.Enable()
 	p := newTestMap("slots")
 	slot := &p.best[uint64(aflMax)%512]
 	var seen []uint64
 	for _, v := range []int64{5, 3, 7} {
-		projected(t, p, func() { ijon.MaxInt(aflMax, 0, v) })
+		projected(t, p, func() { probe.MaxInt(aflMax, 0, v) })
 		seen = append(seen, *slot)
 	}
 	if seen[0] != seen[1] || seen[2] != seen[0]+2 {
 		t.Errorf("%d", seen)
 	}
-	projected(t, p, func() { ijon.MaxInt(aflMax, 0, 1); ijon.Until(aflMax, 0, true) })
+	projected(t, p, func() { probe.MaxInt(aflMax, 0, 1); probe.Until(aflMax, 0, true) })
 	if *slot != math.MaxUint64 {
 		t.Errorf("a slot that is enough has %d", *slot)
 	}
 }
 
 func BenchmarkProject(b *testing.B) {
-	ijon.Enable()
+	probe.Enable()
 	p := newTestMap("set", "bins", "levels", "slots")
-	ijon.Begin(1)
+	probe.Begin(1)
 	for i := range 100 { // as much as a run of etcd/raft touches
-		ijon.SetTuple(aflSet, ijon.HashUint(ijon.Hash, uint64(i)))
-		ijon.MaxInt(aflMax, uint64(i%8), int64(i))
+		probe.SetTuple(aflSet, probe.HashUint(probe.Hash, uint64(i)))
+		probe.MaxInt(aflMax, uint64(i%8), int64(i))
 	}
-	ijon.End()
+	probe.End()
 	b.ReportAllocs()
 	b.ResetTimer()
 	for i := 0; i < b.N; i++ {

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -17,11 +17,11 @@ import (
 // each has brought.
 type Notes struct {
 	// Guides reports whether the search uses what an annotation or item records. If it is nil, the search uses nothing.
-	Guides func(ijon.ID) bool
+	Guides func(probe.ID) bool
 
 	goal        string   // what has another goal observes; empty for everything
-	sources     []Source // by ID: annotations, and from ijon.FirstItem on items
-	annotations []ijon.Annotation
+	sources     []Source // by ID: annotations, and from probe.FirstItem on items
+	annotations []probe.Annotation
 
 	sampled uint64  // runs whose visits were counted
 	cost    float64 // of all runs
@@ -40,34 +40,34 @@ type Source struct {
 
 // NewNotes returns the notes of a search with a goal, which may be empty.
 func NewNotes(goal string) *Notes {
-	n := &Notes{goal: goal, differed: make(map[string]int), sources: make([]Source, ijon.FirstItem)}
-	n.sources[ijon.EdgesID].Verb = "edges"
+	n := &Notes{goal: goal, differed: make(map[string]int), sources: make([]Source, probe.FirstItem)}
+	n.sources[probe.EdgesID].Verb = "edges"
 	n.load()
 	return n
 }
 
 // load adds what has been declared since its last call.
 func (n *Notes) load() {
-	n.annotations = ijon.Annotations()
+	n.annotations = probe.Annotations()
 	for id, a := range n.annotations {
 		if s := &n.sources[id]; s.Verb == "" {
 			*s = Source{wire.Yield{Verb: string(a.Verb), Name: a.Name, Expr: a.Expr, Pos: a.Pos, Observe: n.observes(a.Clauses)}, a.Cap}
 		}
 	}
-	for _, i := range ijon.Items()[len(n.sources)-int(ijon.FirstItem):] {
+	for _, i := range probe.Items()[len(n.sources)-int(probe.FirstItem):] {
 		n.sources = append(n.sources, Source{Verb: i.Kind, Name: i.Title(), Expr: i.Expr, Pos: i.Pos, Observe: n.observes(i.Clauses)})
 	}
 }
 
 // observes reports whether something does not guide: the user has declared it so, or
 // with another goal than that of the search.
-func (n *Notes) observes(c ijon.Clauses) bool {
+func (n *Notes) observes(c probe.Clauses) bool {
 	return c.Observe || n.goal != "" && n.goal != c.Goal
 }
 
 // Source is what is known of an ID. The pointer is valid until the harness declares
 // something.
-func (n *Notes) Source(id ijon.ID) *Source {
+func (n *Notes) Source(id probe.ID) *Source {
 	if int(id) >= len(n.sources) || n.sources[id].Verb == "" {
 		n.load()
 	}
@@ -76,13 +76,13 @@ func (n *Notes) Source(id ijon.ID) *Source {
 
 // Muted reports whether an annotation only observes: because it was new too often, or
 // because the user wants it so.
-func (n *Notes) Muted(id ijon.ID) bool {
+func (n *Notes) Muted(id probe.ID) bool {
 	s := n.Source(id)
 	return s.Muted || s.Observe
 }
 
 // Annotation returns the annotation with an ID.
-func (n *Notes) Annotation(id ijon.ID) *ijon.Annotation {
+func (n *Notes) Annotation(id probe.ID) *probe.Annotation {
 	n.Source(id) // loads it
 	return &n.annotations[id]
 }
@@ -107,7 +107,7 @@ func (n *Notes) Overfine(oracle string) {
 // Skipped lists the annotations that have been skipped because they panicked.
 func (n *Notes) Skipped() (list []wire.Skip) {
 	for id := range n.annotations {
-		if visits := (ijon.Run{}).Skipped(ijon.ID(id)); visits > 0 {
+		if visits := (probe.Run{}).Skipped(probe.ID(id)); visits > 0 {
 			list = append(list, wire.Skip{ID: int32(id), Visits: uint64(visits)})
 		}
 	}
@@ -125,7 +125,7 @@ func (s *Source) String() string {
 func (n *Notes) Unstable(name string) { n.differed[name]++ }
 
 // UnstableID is unstable for an annotation or item.
-func (n *Notes) UnstableID(id ijon.ID) {
+func (n *Notes) UnstableID(id probe.ID) {
 	s := n.Source(id)
 	s.Unstable++
 	n.Unstable(s.String())

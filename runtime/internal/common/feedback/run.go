@@ -5,14 +5,14 @@ package feedback
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Run is what a run touched.
 type Run struct {
 	Counters []byte // of the edges
-	Maps     [ijon.NumMaps][]ijon.Touch
+	Maps     [probe.NumMaps][]probe.Touch
 	Units    int // played; what was touched later was touched while the system came to rest
 
 	// Known is how many of them an aimed search has taken from an earlier run. They are no
@@ -22,9 +22,9 @@ type Run struct {
 
 // Read fetches the feedback of the run that ended last.
 func (f *Run) Read(counters []byte) {
-	f.Counters, f.Units = counters, int(ijon.Event())
+	f.Counters, f.Units = counters, int(probe.Event())
 	for m := range f.Maps {
-		f.Maps[m] = ijon.Run{}.Touched(ijon.Map(m), f.Maps[m][:0])
+		f.Maps[m] = probe.Run{}.Touched(probe.Map(m), f.Maps[m][:0])
 	}
 }
 
@@ -50,7 +50,7 @@ func (f *Run) At(n int) {
 
 // During reports whether something was touched while the input was played. No
 // input that goes on from there leads to what comes later.
-func (f *Run) During(t *ijon.Touch) bool { return int(t.Event) < f.Units }
+func (f *Run) During(t *probe.Touch) bool { return int(t.Event) < f.Units }
 
 // Cut leaves what was touched in the first n units, and of how often that was,
 // that it was. What slots had then is not known.
@@ -58,7 +58,7 @@ func (f *Run) Cut(n int) {
 	for m, touches := range f.Maps {
 		kept := touches[:0]
 		for _, t := range touches {
-			if int(t.Event) < n && ijon.Map(m) != ijon.Slots {
+			if int(t.Event) < n && probe.Map(m) != probe.Slots {
 				t.Value = 1
 				kept = append(kept, t)
 			}
@@ -72,12 +72,12 @@ func (f *Run) Cut(n int) {
 const (
 	saltEdge    = 1
 	saltMaps    = saltEdge + 1
-	saltRetired = saltMaps + uint64(ijon.NumMaps)
+	saltRetired = saltMaps + uint64(probe.NumMaps)
 )
 
 // feature is the hash of one element of the feedback: what it is, and how it was.
 func feature(salt, element, value uint64) uint64 {
-	return ijon.HashUint(ijon.HashUint(salt<<56, element), value)
+	return probe.HashUint(probe.HashUint(salt<<56, element), value)
 }
 
 // Hash is a hash of the whole feedback, whatever the order in which it was
@@ -89,7 +89,7 @@ func (f *Run) Hash() (sum uint64) {
 	for m, touches := range f.Maps {
 		for _, t := range touches {
 			element := t.Element
-			if ijon.Map(m) == ijon.Slots {
+			if probe.Map(m) == probe.Slots {
 				element = SlotKey(t)
 			}
 			sum += feature(saltMaps+uint64(m), element, t.Value)
@@ -122,10 +122,10 @@ func (f *Run) Touched() *wire.Touched {
 	}
 	for m, touches := range f.Maps {
 		for _, t := range touches {
-			switch salt := saltMaps + uint64(m); ijon.Map(m) {
-			case ijon.Values:
+			switch salt := saltMaps + uint64(m); probe.Map(m) {
+			case probe.Values:
 				add(salt, t.Element, uint64(CountClass(t.Value)))
-			case ijon.Slots:
+			case probe.Slots:
 				w.Slots = append(w.Slots, wire.Reach{Slot: SlotKey(t), Value: t.Value})
 				if t.Retired {
 					add(saltRetired, SlotKey(t), 0)
@@ -135,7 +135,7 @@ func (f *Run) Touched() *wire.Touched {
 			}
 		}
 	}
-	for _, t := range f.Maps[ijon.Bins] {
+	for _, t := range f.Maps[probe.Bins] {
 		w.Bins = append(w.Bins, uint32(t.Element))
 	}
 	w.Visited = slices.Compact(slices.Sorted(f.Visited))
@@ -143,8 +143,8 @@ func (f *Run) Touched() *wire.Touched {
 }
 
 // Visited yields the annotations that have left a value or a record, some of them often.
-func (f *Run) Visited(yield func(ijon.ID) bool) {
-	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots} {
+func (f *Run) Visited(yield func(probe.ID) bool) {
+	for _, m := range [...]probe.Map{probe.Values, probe.Slots} {
 		for _, t := range f.Maps[m] {
 			if !yield(t.ID) {
 				return
@@ -154,7 +154,7 @@ func (f *Run) Visited(yield func(ijon.ID) bool) {
 }
 
 // SlotKey identifies the slot of a touch: its annotation and its key.
-func SlotKey(t ijon.Touch) uint64 { return ijon.HashUint(uint64(t.ID), t.Element) }
+func SlotKey(t probe.Touch) uint64 { return probe.HashUint(uint64(t.ID), t.Element) }
 
 // IsSituation reports whether the bins of a kind of item describe the state of a system, so that a search can return
 // to them.

@@ -6,13 +6,13 @@ import (
 	"bytes"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Charge books a run, and whether it has found anything. The reasons are the annotations for which the input that it
 // was made from was kept.
-func (n *Notes) Charge(cost float64, found bool, reasons ...ijon.ID) {
+func (n *Notes) Charge(cost float64, found bool, reasons ...probe.ID) {
 	var finds uint64
 	if found {
 		finds = 1
@@ -28,7 +28,7 @@ func (n *Notes) Charge(cost float64, found bool, reasons ...ijon.ID) {
 }
 
 // CreditFailure credits a failure, once each, to the annotations for which the ancestors of its input were kept.
-func (n *Notes) CreditFailure(causes []ijon.ID) {
+func (n *Notes) CreditFailure(causes []probe.ID) {
 	for i, id := range causes {
 		if !slices.Contains(causes[:i], id) {
 			n.sources[id].Failures++
@@ -50,7 +50,7 @@ func (n *Notes) See(f *Run, run uint64) {
 
 // Reach notes which annotations a run has visited.
 func (n *Notes) Reach(f *Run) {
-	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots, ijon.Bins} {
+	for _, m := range [...]probe.Map{probe.Values, probe.Slots, probe.Bins} {
 		for i := range f.Maps[m] {
 			n.Source(f.Maps[m][i].ID).Seen = true
 		}
@@ -62,9 +62,9 @@ func (n *Notes) Reach(f *Run) {
 func (n *Notes) sample(f *Run) {
 	n.sampled++
 	if len(bytes.Trim(f.Counters, "\x00")) > 0 {
-		n.Source(ijon.EdgesID).Seen = true
+		n.Source(probe.EdgesID).Seen = true
 	}
-	for _, m := range [...]ijon.Map{ijon.Values, ijon.Bins} {
+	for _, m := range [...]probe.Map{probe.Values, probe.Bins} {
 		for _, t := range f.Maps[m] {
 			n.Source(t.ID).Visits += t.Value
 		}
@@ -76,11 +76,11 @@ func (n *Notes) Why() *wire.Why {
 	w := &wire.Why{Cost: n.cost, Finds: n.finds, Sampled: n.sampled}
 	for id := range n.sources {
 		y := n.sources[id].Yield
-		switch ijon.Verb(y.Verb) {
-		case "", ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
+		switch probe.Verb(y.Verb) {
+		case "", probe.VerbAction, probe.VerbCtx, probe.VerbXor:
 			continue // they only change what others record
 		}
-		y.Observe = y.Observe || n.Guides == nil || !n.Guides(ijon.ID(id))
+		y.Observe = y.Observe || n.Guides == nil || !n.Guides(probe.ID(id))
 		w.Yields = append(w.Yields, y)
 	}
 	return w

@@ -5,7 +5,7 @@ package narrate
 import (
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -19,10 +19,10 @@ func Typed() {
 	}
 }
 
-// Record adds a record to the timeline. If no [Timeline] is collecting, the function of ijon.Trace gets its line.
+// Record adds a record to the timeline. If no [Timeline] is collecting, the function of probe.Trace gets its line.
 func Record(r wire.Record) {
 	if current == nil {
-		ijon.Logf("%s", r)
+		probe.Logf("%s", r)
 		return
 	}
 	current.update(func(e *event) { e.entries = append(e.entries, entry{text: r.String(), record: &r}) })

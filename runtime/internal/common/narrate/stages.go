@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An Attempt is how far the latest run has got along a suspicion.
 type Attempt struct {
-	*ijon.Suspicion
-	Moments  []int32 // of the stages that it has passed; see [ijon.Run.Furthest]
+	*probe.Suspicion
+	Moments  []int32 // of the stages that it has passed; see [probe.Run.Furthest]
 	IsSought bool
 }
 
@@ -31,11 +31,11 @@ const mostAttempts = 3
 // only the first stage of one among several suspicions. Sought is the name or the goal of a suspicion, or "".
 func Attempts(sought string) []Attempt {
 	var begun []Attempt
-	suspicions := ijon.Run{}.Suspicions()
+	suspicions := probe.Run{}.Suspicions()
 	for i, s := range suspicions {
 		isSought := sought != "" && (s.Name == sought || s.Goal == sought)
 		isDeclared := s.Pos != "" // otherwise it stands for a cover that is sought
-		if moments := (ijon.Run{}).Furthest(i); moments != nil && isDeclared && (isSought || !s.Observe) {
+		if moments := (probe.Run{}).Furthest(i); moments != nil && isDeclared && (isSought || !s.Observe) {
 			begun = append(begun, Attempt{s, moments, isSought})
 		}
 	}
@@ -75,12 +75,12 @@ var keptName = regexp.MustCompile(`^\pL\w*$`)
 //	passes stage 1 of 3 of votesTwice: votes(term, first) on n, with term=2 first=1
 //
 // It leaves out values that are hashes.
-func (a Attempt) Mark(stage int, p *ijon.Passage) string {
+func (a Attempt) Mark(stage int, p *probe.Passage) string {
 	text, types := a.Stages[stage].Text, a.Stages[stage].Types
 	var values []string
 	for i, name := range argumentsOf(text) {
 		isName := keptName.MatchString(name) && name != "true" && name != "false"
-		if isName && i < len(types) && types[i] != ijon.TypeHash {
+		if isName && i < len(types) && types[i] != probe.TypeHash {
 			values = append(values, fmt.Sprintf("%s=%v", name, valueOf(types[i], p.Values[i])))
 		}
 	}
@@ -91,11 +91,11 @@ func (a Attempt) Mark(stage int, p *ijon.Passage) string {
 }
 
 // valueOf returns the number that has some bits in a passage.
-func valueOf(t ijon.TermType, bits uint64) any {
+func valueOf(t probe.TermType, bits uint64) any {
 	switch {
-	case t == ijon.TypeFloat32:
+	case t == probe.TypeFloat32:
 		return float32(math.Float64frombits(bits))
-	case t == ijon.TypeFloat64:
+	case t == probe.TypeFloat64:
 		return math.Float64frombits(bits)
 	case t.IsSigned():
 		return int64(bits)
@@ -111,7 +111,7 @@ func argumentsOf(stage string) (args []string) {
 	}
 	list, _, _ := strings.Cut(rest, ")")
 	for arg := range strings.SplitSeq(list, ",") {
-		if len(args) == ijon.MaxValues || strings.Count(arg, `"`)%2 != 0 {
+		if len(args) == probe.MaxValues || strings.Count(arg, `"`)%2 != 0 {
 			break
 		}
 		args = append(args, strings.TrimSpace(arg))

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -25,7 +25,7 @@ type Timeline struct {
 type event struct {
 	kind    string // "" before event 0 and in the quiet phase
 	picked  int    // the node that an argument selects, or NoNode
-	nodes   []int  // the distinct arguments of ijon.Node
+	nodes   []int  // the distinct arguments of probe.Node
 	entries []entry
 }
 
@@ -64,16 +64,16 @@ var current *Timeline
 // Start begins a timeline for the next run.
 func Start() *Timeline {
 	current = &Timeline{events: []*event{{picked: NoNode}}}
-	ijon.Trace(current.log)
-	ijon.Run{}.WatchNodes(current.enter)
+	probe.Trace(current.log)
+	probe.Run{}.WatchNodes(current.enter)
 	return current
 }
 
 // Stop lets the next runs have no timeline.
 func Stop() {
 	current = nil
-	ijon.Trace(nil)
-	ijon.Run{}.WatchNodes(nil)
+	probe.Trace(nil)
+	probe.Run{}.WatchNodes(nil)
 }
 
 // On reports whether a timeline is collecting facts. Call [Event], [Message] and [Change] only if it is.
@@ -84,8 +84,8 @@ type Captioner interface{ LogsItsCaptions() }
 
 // Describe returns a value on one line, without changing the run.
 func Describe(value any) (text string) {
-	defer ijon.Hide()() // a timeline must not change which races a run has
-	ijon.Run{}.KeepRandom(func() { text = describe(value) })
+	defer probe.Hide()() // a timeline must not change which races a run has
+	probe.Run{}.KeepRandom(func() { text = describe(value) })
 	return text
 }
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Vocabulary is what the suspicions of a harness can name.
@@ -20,12 +20,12 @@ type Vocabulary struct {
 // CheckSuspicions refuses a search that is to answer a suspicion about something that the harness lacks. A place after
 // ! that cannot come would forbid nothing, and such a never would always hold.
 func (v *Vocabulary) CheckSuspicions(goal string) error {
-	for _, s := range (ijon.Run{}).Suspicions() {
+	for _, s := range (probe.Run{}).Suspicions() {
 		if isAsked := s.Goal == goal || goal == "" && !s.Rare && !s.Observe; !isAsked && !s.Never {
 			continue
 		}
 		for _, stage := range s.Stages {
-			for _, place := range append([]ijon.Stage{stage}, stage.Unless...) {
+			for _, place := range append([]probe.Stage{stage}, stage.Unless...) {
 				if why := v.lacks(&place); why != "" {
 					return fmt.Errorf("a suspicion: %s: seq %s: %s: %s", s.Pos, s.Name, place.Text, why)
 				}
@@ -36,8 +36,8 @@ func (v *Vocabulary) CheckSuspicions(goal string) error {
 }
 
 // lacks says what a stage names in vain, or returns "".
-func (v *Vocabulary) lacks(s *ijon.Stage) string {
-	switch isRequest := s.Place == ijon.PlaceRequest || s.Place == ijon.PlaceAnswer; {
+func (v *Vocabulary) lacks(s *probe.Stage) string {
+	switch isRequest := s.Place == probe.PlaceRequest || s.Place == probe.PlaceAnswer; {
 	case !slices.ContainsFunc(v.Nodes, s.MayBeOn):
 		return fmt.Sprintf("the %s has no such %s (%s)", v.Whole, v.Member, Listed("write one of", ordered.Distinct(v.Nodes)))
 	case !isRequest || v.HasWorkloads:

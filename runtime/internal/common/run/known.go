@@ -6,7 +6,7 @@ import (
 	"os"
 	"regexp"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -18,14 +18,14 @@ func KnownBy(pattern string) func(*Failure) bool {
 		return nil
 	}
 	return func(f *Failure) bool {
-		key := ijon.ViolationKey(f.Check, f.State)
+		key := probe.ViolationKey(f.Check, f.State)
 		return class(&wire.Outcome{Key: key, Former: f.Former, Check: f.Check, Text: "violated: " + key + "\n" + f.Text + "\n"}) == wire.Known
 	}
 }
 
 // PassKnownAnnotations lets this process go on when it violates an annotation that [wire.EnvKnown]
 // matches. It calls passed for each such violation.
-func PassKnownAnnotations(passed func(*ijon.Violation)) {
+func PassKnownAnnotations(passed func(*probe.Violation)) {
 	pattern := os.Getenv(wire.EnvKnown)
 	if pattern == "" {
 		return
@@ -34,12 +34,15 @@ func PassKnownAnnotations(passed func(*ijon.Violation)) {
 	if err != nil {
 		return // the command, or cluster.Fuzz, reports that
 	}
-	ijon.Run{}.OnViolation(func(v *ijon.Violation) bool {
-		defer ijon.Hide()() // the pools of package regexp would order the program's goroutines
+	knownAnnotations.IsKnown = func(v *probe.Violation) bool {
+		defer probe.Hide()() // the pools of package regexp would order the program's goroutines
 		if !known.MatchString("violated: " + v.Oracle + "\npanic: " + v.Error()) {
 			return false
 		}
 		passed(v)
 		return true
-	})
+	}
+	probe.Run{}.Listen(&knownAnnotations)
 }
+
+var knownAnnotations probe.Listener

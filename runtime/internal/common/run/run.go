@@ -10,8 +10,8 @@ import (
 	"os"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -90,14 +90,14 @@ type Outcome struct {
 	Overrun *Overrun      // it has passed that limit
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
 	Traits  []wire.Trait  // each once; the next run may reuse the list
-	Faults  *ijon.Faults  // likewise; nil for bytes
+	Faults  *probe.Faults // likewise; nil for bytes
 	Origin  uint64        // the seed of its scenario, which it shares with the runs that it varies
 
 	// In a program with goals:
 	Chronicle  *wire.Chronicle   // the next run may reuse it
 	KeepAsBase func() trial.Base // valid until the next run; nil if no trial can repeat this one
 
-	Mutants []ijon.MutantUse // by number
+	Mutants []probe.MutantUse // by number
 
 	Steps, Idle uint64 // that a search has drawn and the run has taken; those without an effect
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A group has variables of which a node has all or none for itself. Its slices of values are in their order.
@@ -54,7 +54,7 @@ func (g *group) acquire() bool {
 	if g.isShared || isInBackground() {
 		return false
 	}
-	defer ijon.Hide()() // a process initializes its variables before it starts any goroutine
+	defer probe.Hide()() // a process initializes its variables before it starts any goroutine
 	values := g.firstValues()
 	if !g.isListed {
 		g.isListed = true

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -24,7 +24,7 @@ var kinds = []wire.FaultKind{
 // search makes runs that all reach a goal during a brief partition. A trial costs ten of the others, and passes if the
 // function says so. It returns the orders, and the faults that are still missing.
 func search(seed uint64, runs int, passes func(Order) bool) (orders []Order, missing []verdict.FaultBound) {
-	items := []ijon.Item{{Kind: "cover", Name: "c", Goal: "g", Bins: []ijon.Bin{{Name: "hit"}}}}
+	items := []probe.Item{{Kind: "cover", Name: "c", Goal: "g", Bins: []probe.Bin{{Name: "hit"}}}}
 	counter, p := funnel.NewCounter(funnel.Questions("g", items, nil, nil), items), NewPlanner(mutate.NewRNG(seed, 0, 0))
 	stage := wire.Moment{Order: 1, Time: time.Second}
 	for range runs {
@@ -88,8 +88,8 @@ func record(orders *[]Order, takesDirect bool) func() Base {
 
 // blocked returns the orders for a suspicion whose runs all stop after the first stage, during a partition.
 func blocked(runs int, takesDirect bool) (orders []Order) {
-	items := []ijon.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []ijon.Bin{
-		{Name: "1/2 partition"}, {Name: "1/2 dropped", Kind: ijon.Info}, {Name: "2/2 expired"}, {Name: "2/2 dropped", Kind: ijon.Info},
+	items := []probe.Item{{Kind: "seq", Name: "s", Key: "s", Goal: "s", Bins: []probe.Bin{
+		{Name: "1/2 partition"}, {Name: "1/2 dropped", Kind: probe.Info}, {Name: "2/2 expired"}, {Name: "2/2 dropped", Kind: probe.Info},
 	}}}
 	counter, p := funnel.NewCounter(funnel.Questions("s", items, nil, nil), items), NewPlanner(mutate.NewRNG(1, 0, 0))
 	stage := wire.Moment{Order: 1, Time: time.Second}

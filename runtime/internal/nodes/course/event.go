@@ -5,8 +5,8 @@ package course
 import (
 	"cmp"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Vocabulary has the names of all settings and operations that a harness can declare. Their order defines the byte
@@ -25,14 +25,14 @@ func (v *Vocabulary) Format() *sim.Format {
 	headerSize := settingsAt + len(v.Settings)
 	f := &sim.Format{Config: headerSize}
 	for _, k := range kinds {
-		f.Kinds = append(f.Kinds, ijon.Kind{Name: k.name, Weight: k.weight, Fields: k.shape.fields()})
+		f.Kinds = append(f.Kinds, probe.Kind{Name: k.name, Weight: k.weight, Fields: k.shape.fields()})
 	}
 	// The operations share opsWeight, so that they do not crowd out other events. One share stays unused: a single
 	// operation gets half of opsWeight, and two operations get a third each.
 	shares := len(v.Ops) + 1
 	weight := max(opsWeight/shares, leastOpWeight)
 	for _, name := range v.Ops {
-		f.Kinds = append(f.Kinds, ijon.Kind{Name: "do " + name, Weight: weight, Fields: oneNode.fields()})
+		f.Kinds = append(f.Kinds, probe.Kind{Name: "do " + name, Weight: weight, Fields: oneNode.fields()})
 	}
 	return f
 }

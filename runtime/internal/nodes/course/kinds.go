@@ -5,7 +5,7 @@ package course
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An eventKind says which step an event of a byte input stands for. One verb can have several kinds, so that a run can,
@@ -102,12 +102,12 @@ func (s shape) selects(a, b byte, n int) (nodes, to Set) {
 func (s shape) hasLinks() bool { return s >= oneLink }
 
 // fields tells the mutators which bytes of an event are node numbers.
-func (s shape) fields() []ijon.Field {
+func (s shape) fields() []probe.Field {
 	switch s {
 	case oneNode, fromNode, toNode:
-		return []ijon.Field{ijon.FieldNode}
+		return []probe.Field{probe.FieldNode}
 	case oneLink:
-		return []ijon.Field{ijon.FieldNode, ijon.FieldNode}
+		return []probe.Field{probe.FieldNode, probe.FieldNode}
 	}
 	return nil
 }

@@ -9,11 +9,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -115,8 +115,8 @@ func (w *World) giveUp(stack string) {
 			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), waits.Alone(stack))
 	}
 	w.running = nil
-	ijon.Run{}.Continue()
-	ijon.Run{}.Judge(true)
+	probe.Run{}.Continue()
+	probe.Run{}.Judge(true)
 	draw.SetInNode(false)
 	w.leaveCourse()
 }

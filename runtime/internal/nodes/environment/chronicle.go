@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,7 +22,7 @@ type Chronicler struct {
 	steps     []wire.Moment // when each has begun
 	inForce   []lastingFault
 	stoppedAt int64 // the order at which the nodes have begun to stop, or 0
-	touches   []ijon.Touch
+	touches   []probe.Touch
 }
 
 // A lastingFault is a step whose fault has not ended.
@@ -64,7 +64,7 @@ func (c *Chronicler) now() wire.Moment {
 
 // NoteBin takes the first hit of a bin in the run.
 func (c *Chronicler) NoteBin(bin uint32) {
-	defer ijon.Hide()()
+	defer probe.Hide()()
 	c.chronicle.Bins = append(c.chronicle.Bins, wire.FirstHit{Bin: bin, At: c.now()})
 }
 
@@ -261,9 +261,9 @@ func (c *Chronicler) closeChecks() {
 // dateVisits adds the annotations of goals that have no bins. Only their step is known, so one of the recovery counts as
 // the last thing of the run.
 func (c *Chronicler) dateVisits() {
-	annotations, end := ijon.Annotations(), c.now()
-	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots} {
-		c.touches = ijon.Run{}.Touched(m, c.touches[:0])
+	annotations, end := probe.Annotations(), c.now()
+	for _, m := range [...]probe.Map{probe.Values, probe.Slots} {
+		c.touches = probe.Run{}.Touched(m, c.touches[:0])
 		for _, t := range c.touches {
 			if int(t.ID) >= len(annotations) || annotations[t.ID].Goal == "" {
 				continue

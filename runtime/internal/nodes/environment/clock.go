@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -219,7 +219,7 @@ func (w *World) fire(nodes course.Set) {
 
 // advance lets time pass for some nodes, while the network stands still.
 func (w *World) advance(nodes course.Set, d time.Duration) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		w.traceAdvance(nodes, d)
 	}
 	for id := range nodes.Each {

@@ -3,9 +3,9 @@
 package environment
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A sharedMessage is memory that several nodes can reach, because the user's Copy has not copied it.
@@ -29,7 +29,7 @@ func (w *World) copyMessage(message any) any {
 		}
 		return copied
 	}
-	defer ijon.Hide()() // the receiver reads what c.Copy writes
+	defer probe.Hide()() // the receiver reads what c.Copy writes
 	copied := w.spec.Copy(message)
 	if deep.Shares(message, copied) {
 		w.network.shared = append(w.network.shared, sharedMessage{message, copied, deep.Hash(message), deep.Hash(copied)})

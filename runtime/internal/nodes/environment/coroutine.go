@@ -6,9 +6,9 @@ import (
 	"iter"
 	"runtime"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A coroutine does the tasks of nodes without goroutines. With a stack of its own, a node can wait in the middle of a
@@ -101,8 +101,8 @@ func (p *Process) abandonTask() {
 	p.coroutine = nil
 	c.exiting = true
 	defer sharing.Enter(sharing.Enter(p.ID()))
-	ijon.Run{}.Suspend()
-	defer ijon.Run{}.Continue()
+	probe.Run{}.Suspend()
+	defer probe.Run{}.Continue()
 	done := make(chan struct{})
 	go func() { // Goexit also ends the goroutine that has resumed the coroutine
 		defer close(done)

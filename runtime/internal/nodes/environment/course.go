@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Guide, such as the search, appends steps to a course while it is played. A course is the complete input of a run,
@@ -28,7 +28,7 @@ type Guide interface {
 	Visit(s *states.State, node int)
 	// Advance is called when a node takes the run further along a suspicion. If it does so at an annotation, Visit
 	// usually follows.
-	Advance(a ijon.Advance, node int)
+	Advance(a probe.Advance, node int)
 	// Delays reports whether the guide wants to hear of locks and channels in this run.
 	Delays() bool
 	// Pass is like Visit for a place, and may call [World.StrikeAt].
@@ -51,7 +51,7 @@ func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 		w.course = c
 		w.guide = guide
 		defer w.leaveCourse()
-		ijon.Seed(c.Seed)
+		probe.Seed(c.Seed)
 		spec, err := w.SpecWith(c.Settings)
 		if !w.prepare(spec, err) {
 			return
@@ -70,7 +70,7 @@ func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 }
 
 func (w *World) leaveCourse() {
-	ijon.Run{}.Unlisten(&w.listener)
+	probe.Run{}.Unlisten(&w.listener)
 	w.course = nil
 	w.guide = nil
 	w.lastTask = 0
@@ -94,7 +94,7 @@ func (w *World) takeSteps() {
 		if w.watch.inCue {
 			w.watchNext()
 		}
-		ijon.Step()
+		probe.Step()
 	}
 	w.watch.stepsOver = true
 	if n := len(w.endings); n > 0 && !w.over {

@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A statement says that a node has given a value to a slot of the replicated log, or to a key of [Process.Agree].
@@ -129,7 +129,7 @@ func (p *Process) Decide(slot uint64, value any) {
 	w := p.machine.w
 	w.deeds++
 	own := p.statementOf(value)
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		own.record = p.machine.traceStatement("decides slot %d: %v", slot, own)
 	}
 	i, known := w.log.bySlot[slot]
@@ -160,7 +160,7 @@ func (p *Process) Restored(slot uint64) {
 	if !p.isJudged() {
 		return
 	}
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		p.machine.tracef("restores the slots up to %d", slot)
 	}
 	l := &p.machine.w.log
@@ -187,7 +187,7 @@ func (p *Process) Agree(name string, subject, value any) {
 	if known && first.hash == own.hash {
 		return
 	}
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		own.record = p.machine.traceStatement("says that %s %s is %v", name, narrate.Describe(subject), own)
 	}
 	if known {

@@ -3,9 +3,9 @@
 package environment
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file keeps the work of faulty nodes out of the verdict. What they send is in lies.go.
@@ -25,9 +25,9 @@ func (w *World) honest(nodes course.Set) course.Set { return nodes &^ w.spec.Fau
 // workUnjudged is [Process.work] for a faulty node, which exits if it panics.
 func (p *Process) workUnjudged(t task) {
 	m := p.machine
-	ijon.Run{}.Judge(false)
+	probe.Run{}.Judge(false)
 	defer func() {
-		ijon.Run{}.Judge(true)
+		probe.Run{}.Judge(true)
 		value := recover()
 		if value == nil {
 			return

@@ -6,21 +6,21 @@ import (
 	"errors"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file ends a run in the middle of a node's work. A panic would not do: the library may recover from it, or block
 // in a deferred call.
 
 // onViolation is called before a violated annotation panics. In a node it does not return.
-func (w *World) onViolation(v *ijon.Violation) {
+func (w *World) onViolation(v *probe.Violation) {
 	p := w.running
 	if p == nil { // a check has called the library
 		return
 	}
 	if w.violation == nil && w.violated == nil {
-		ijon.Violated(v.Oracle)
+		probe.Violated(v.Oracle)
 		w.violated = run.PanicOf(v)
 		w.over = true
 		w.traceRivals(v)

@@ -3,9 +3,9 @@
 package environment
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A history links the records of a timeline, so that a diagram can show the messages that have led to a decision.
@@ -73,7 +73,7 @@ func (w *World) onStatement(key uint64, text string) {
 
 // enqueue puts the message that was just sent or taken on a link.
 func (w *World) enqueue(links *sim.Network, from, to int, message any) {
-	if ijon.Tracing() || w.Trail.on || w.history.taken.lies != nil {
+	if probe.Tracing() || w.Trail.on || w.history.taken.lies != nil {
 		message = &envelope{w.history.taken, message}
 	}
 	w.network.busy[from] |= course.Only(to)

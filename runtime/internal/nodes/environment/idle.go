@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has the last checks of a recovery: the nodes go quiet, and then they stop.
@@ -83,7 +83,7 @@ func (w *World) awaitQuiet() bool {
 func (w *World) waitLong(d time.Duration) {
 	for piece := course.Patience * w.spec.Timeout; d > 0 && !w.over; d -= piece {
 		w.wait(min(d, piece))
-		ijon.Step()
+		probe.Step()
 	}
 }
 

@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // messageKinds names the kind of a message, so that a step can say "lose every MsgApp". The first rule that applies
@@ -71,7 +71,7 @@ func (k *messageKinds) ofContent(message any) string {
 	}
 	// With liars, runs of bytes name kinds too. Their coverage must not show which run has first called a tag's String.
 	if k.w.spec.HasLiars {
-		defer copy(ijon.Counters(), bytes.Clone(ijon.Counters()))
+		defer copy(probe.Counters(), bytes.Clone(probe.Counters()))
 	}
 	name = key.name(isTag)
 	if len(k.known) < maxKinds {

@@ -5,10 +5,10 @@ package environment
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file keeps the messages that faulty nodes have seen, which are all that they can replay or take values from.
@@ -38,7 +38,7 @@ func (w *World) remember(message any, sender int, wasSent, isTrue bool) (kind st
 		l.known = slices.Delete(l.known, 0, mostKnown/2)
 	}
 	if _, isDatagram := message.(*sockets.Packet); isDatagram { // whose address proves nothing
-		w.senderUse |= ijon.IgnoresSender
+		w.senderUse |= probe.IgnoresSender
 	}
 	content, isDecoded := w.contentOf(message)
 	k := Known{Content: content, IsTrue: isTrue, Sender: w.spec.Identity(sender), WasSent: wasSent, message: message}

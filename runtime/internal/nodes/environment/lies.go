@@ -6,10 +6,10 @@ import (
 	"reflect"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -82,7 +82,7 @@ func isOpenToLies(message any) bool {
 // watchSender is called before a function of the harness gets a message and its sender.
 func (w *World) watchSender() {
 	if w.spec.HasLiars {
-		ijon.Run{}.WatchSender(&w.senderUse)
+		probe.Run{}.WatchSender(&w.senderUse)
 	}
 }
 
@@ -93,7 +93,7 @@ func (s *Spec) IsSigned() bool { return s.Sign != nil || len(s.Sealed) > 0 }
 // that out: a signature, or else the true sender. A harness with signatures turns Forwarding off if they do not show
 // the author.
 func (w *World) MayNameOthers(spec *Spec) bool {
-	canTell := w.senderUse == ijon.ReadsSender
+	canTell := w.senderUse == probe.ReadsSender
 	if spec.IsSigned() {
 		canTell = spec.Faults&course.Forwarding != 0
 	}
@@ -246,7 +246,7 @@ func (w *World) noteLie(l *lie, o *outgoing, change *tamper.Result) {
 	w.Tally.noteLateEffect(l.event, l.verb, course.Crash{})
 	w.history.taken = o.origin
 	w.noteDisturbed(l.event, l.verb, o.from, o.to, o.message)
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		w.traceLie(l, o, change)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"reflect"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -17,7 +17,7 @@ import (
 
 // traceFaulty logs which nodes are faulty.
 func (w *World) traceFaulty() {
-	if !ijon.Tracing() {
+	if !probe.Tracing() {
 		return
 	}
 	for id := range w.spec.Faulty.Each {

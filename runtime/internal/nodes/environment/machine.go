@@ -5,10 +5,10 @@ package environment
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -84,7 +84,7 @@ func (m *machine) start() bool {
 	m.hasExited = false
 	m.w.watch.last[m.id].clear() // the new process has visited no state
 	m.trace("starts")
-	m.w.happen(course.Only(m.id), ijon.PlaceStart)
+	m.w.happen(course.Only(m.id), probe.PlaceStart)
 	sharing.Restart(m.id)
 	m.run(task{kind: starting})
 	return true
@@ -172,7 +172,7 @@ func (m *machine) crash(c course.Crash) {
 	onDisks := m.w.Trail.sync.spare(m.id, c)
 	lost := m.disk.crash(onDisks, seed)
 	losses := m.crashDirectory(onDisks, seed)
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		m.traceCrash(c, lost, losses)
 	}
 	m.noteCrash(c)

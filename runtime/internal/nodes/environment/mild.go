@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -86,7 +86,7 @@ func (p *Process) GaveUp(err error) {
 // forbidGivingUp fails the run if it is mild, and the harness has not excused the nodes.
 func (p *Process) forbidGivingUp(what string, err error) {
 	w := p.machine.w
-	if ijon.Tracing() && w.Tally.Waived != stopping {
+	if probe.Tracing() && w.Tally.Waived != stopping {
 		p.machine.tracef("%s: %v", what, err)
 	}
 	w.Tally.noteCheck(checkMild, "")

@@ -5,8 +5,8 @@ package environment
 import (
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file gives the matcher of suspicions the annotations that nodes pass, and the events of the world.
@@ -20,13 +20,13 @@ type passages struct {
 // nodeValues has for each node what stands for it in a suspicion.
 var nodeValues = func() (values [course.MaxNodes]uint64) {
 	for id := range values {
-		values[id] = ijon.TextValue(course.Name(id))
+		values[id] = probe.TextValue(course.Name(id))
 	}
 	return values
 }()
 
 // onPassage is called when the program passes or misses an annotation. Like onVisit it ignores the calls from checks.
-func (w *World) onPassage(p ijon.Passage) {
+func (w *World) onPassage(p probe.Passage) {
 	if running := w.running; running != nil && !running.ended {
 		w.passages.moment++
 		w.match(&p, running.ID())
@@ -34,23 +34,23 @@ func (w *World) onPassage(p ijon.Passage) {
 }
 
 // happen reports an event of the world, which is one moment for all its nodes and places.
-func (w *World) happen(nodes course.Set, places ...ijon.ID) {
+func (w *World) happen(nodes course.Set, places ...probe.ID) {
 	w.passages.moment++
 	for _, place := range places {
 		for node := range nodes.Each {
-			w.match(&ijon.Passage{Place: place}, node)
+			w.match(&probe.Passage{Place: place}, node)
 		}
 	}
 }
 
 // match gives a passage of a node to the matcher.
-func (w *World) match(p *ijon.Passage, node int) {
-	if w.over || !(ijon.Run{}).Awaits(p.Place) {
+func (w *World) match(p *probe.Passage, node int) {
+	if w.over || !(probe.Run{}).Awaits(p.Place) {
 		return
 	}
 	p.Moment, p.Node = w.passages.moment, nodeValues[w.spec.Identity(node)]
-	v := ijon.Run{}.Match(p, func(a ijon.Advance) {
-		if a.Distance == 0 && ijon.Tracing() {
+	v := probe.Run{}.Match(p, func(a probe.Advance) {
+		if a.Distance == 0 && probe.Tracing() {
 			w.noteStage(a, *p, node)
 		}
 		if w.guide != nil {
@@ -66,18 +66,18 @@ func (w *World) match(p *ijon.Passage, node int) {
 // that forbids other crashes.
 func (m *machine) noteCrash(c course.Crash) {
 	if c.Loses == course.LosesNothing {
-		m.w.happen(course.Only(m.id), ijon.PlaceCrash)
+		m.w.happen(course.Only(m.id), probe.PlaceCrash)
 	} else {
-		m.w.happen(course.Only(m.id), ijon.PlacePowerCut, ijon.PlaceCrash)
+		m.w.happen(course.Only(m.id), probe.PlacePowerCut, probe.PlaceCrash)
 	}
 }
 
 // noteRequest reports that a node gets a request, or that it has answered one.
-func (w *World) noteRequest(place ijon.ID, node int, id uint64) {
-	if (ijon.Run{}).Awaits(place) {
+func (w *World) noteRequest(place probe.ID, node int, id uint64) {
+	if (probe.Run{}).Awaits(place) {
 		op := w.spec.Ops[w.clients.requests[id-1].op].Name
 		w.passages.moment++
-		w.match(&ijon.Passage{Place: place, Values: [ijon.MaxValues]uint64{ijon.TextValue(op), id}}, node)
+		w.match(&probe.Passage{Place: place, Values: [probe.MaxValues]uint64{probe.TextValue(op), id}}, node)
 	}
 }
 
@@ -90,7 +90,7 @@ func (w *World) notePartition(one, other course.Set) {
 		smaller = other
 	}
 	w.passages.cutOff |= smaller
-	w.happen(smaller, ijon.PlacePartition)
+	w.happen(smaller, probe.PlacePartition)
 }
 
 // noteHeal reports the nodes of earlier partitions that no longer have a link that is cut.
@@ -105,5 +105,5 @@ func (w *World) noteHeal() {
 		}
 	}
 	w.passages.cutOff &^= healed
-	w.happen(healed, ijon.PlaceHeal)
+	w.happen(healed, probe.PlaceHeal)
 }

@@ -5,8 +5,8 @@ package environment
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file lets a run go on past known failures, which would otherwise hide every later one.
@@ -16,7 +16,7 @@ func (w *World) passes(f run.Failure) bool {
 	if w.IsKnown == nil {
 		return false
 	}
-	defer ijon.Hide()() // the pools of package regexp would order the goroutines of a node
+	defer probe.Hide()() // the pools of package regexp would order the goroutines of a node
 	i := slices.IndexFunc(w.Passed, func(p run.Failure) bool { return p.Check == f.Check && p.State == f.State })
 	isRepeated := i >= 0 && w.Passed[i].Text == f.Text // as c.Always fails after every event
 	if !isRepeated && !w.IsKnown(&f) {
@@ -24,7 +24,7 @@ func (w *World) passes(f run.Failure) bool {
 	}
 	if i < 0 {
 		w.Passed = append(w.Passed, f)
-		ijon.Logf("known: %s: %s", ijon.ViolationKey(f.Check, f.State), f.Text)
+		probe.Logf("known: %s: %s", probe.ViolationKey(f.Check, f.State), f.Text)
 	}
 	w.history.own = 0 // a diagram contrasts the statements of the failure that ends the run
 	w.history.rival = 0
@@ -32,7 +32,7 @@ func (w *World) passes(f run.Failure) bool {
 }
 
 // passesAnnotation is passes for a violated annotation, whose failure has the text of its panic.
-func (w *World) passesAnnotation(v *ijon.Violation) bool {
+func (w *World) passesAnnotation(v *probe.Violation) bool {
 	return w.passes(run.Failure{Check: v.Oracle, Text: "panic: " + v.Error()})
 }
 

@@ -3,13 +3,13 @@
 package environment
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
@@ -23,7 +23,7 @@ type Process struct {
 	coroutine *coroutine             // that is in the middle of its task, or nil
 	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
 	samples   [8]sample              // the latest of each covergroup; groups beyond these share the places
-	settled   [16]ijon.Visit         // likewise, the latest visit of each lasting topic, whose repetition is no news
+	settled   [16]probe.Visit        // likewise, the latest visit of each lasting topic, whose repetition is no news
 	test      test
 	silences  []silence
 
@@ -142,7 +142,7 @@ const (
 // run lets the node do a task, and checks the result.
 func (m *machine) run(t task) {
 	w := m.w
-	ijon.Node(m.id)
+	probe.Node(m.id)
 	sharing.Enter(m.id)
 	w.Tally.noteTask(m, t.kind, t.from)
 	p := m.process
@@ -183,7 +183,7 @@ func (m *machine) run(t task) {
 	if w.Trail.crashIsDue && m.process != nil {
 		m.crashAtPoint()
 	}
-	if ijon.Tracing() && len(m.holds) == 0 {
+	if probe.Tracing() && len(m.holds) == 0 {
 		m.traceState()
 	}
 	w.checkAlways()

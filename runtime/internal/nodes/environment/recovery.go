@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A recovery is the end of a run, in which the faults are over and the checks of liveness have to come true. If the
@@ -266,7 +266,7 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	}
 	if waited < w.spec.Recovery+w.extraTime() {
 		if poll%(course.Patience*pollsPerTimeout) == 0 {
-			ijon.Step() // a long recovery is no hang
+			probe.Step() // a long recovery is no hang
 		}
 		return false
 	}
@@ -301,7 +301,7 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	} else {
 		w.noteWaiters(w.honest(w.recovery.present), false)
 	}
-	if w.violation != nil && w.Scheduler != nil && ijon.Tracing() {
+	if w.violation != nil && w.Scheduler != nil && probe.Tracing() {
 		w.traceWaits()
 	}
 	return true

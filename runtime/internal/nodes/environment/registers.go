@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // An access is the read or write of a key that a request has made. Each write stores the ID of its request, so the
@@ -39,7 +39,7 @@ func (p *Process) Wrote(id uint64, key string) {
 		return
 	}
 	w := p.machine.w
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		p.machine.tracef("answers %s: %q is written", w.requestName(id), key)
 	}
 	w.Tally.noteAccess(false, true)
@@ -58,7 +58,7 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 	}
 	w := p.machine.w
 	c := &w.clients
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		p.machine.tracef("answers %s: %q is %d", w.requestName(id), key, value)
 	}
 	w.Tally.noteAccess(true, value != initialValue)

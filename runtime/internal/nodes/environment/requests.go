@@ -6,9 +6,9 @@ import (
 	"cmp"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Request is one call of an operation.
@@ -101,10 +101,10 @@ func (w *World) request(m *machine, op, args int) bool {
 	if w.guide != nil && !w.recovery.begun {
 		w.guide.Call(op, m.id)
 	}
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		m.traceRequest(r)
 	}
-	w.noteRequest(ijon.PlaceRequest, m.id, r.ID)
+	w.noteRequest(probe.PlaceRequest, m.id, r.ID)
 	if m.isBusy() || len(m.backlog) > 0 {
 		m.backlog = append(m.backlog, backlogged{at: m.clock, request: r})
 	} else {
@@ -144,7 +144,7 @@ func (p *Process) markAnswered(id uint64) *request {
 	if r != nil {
 		r.outcome = answered
 		p.machine.w.Tally.Ops[r.op].Answered++
-		p.machine.w.noteRequest(ijon.PlaceAnswer, p.ID(), id)
+		p.machine.w.noteRequest(probe.PlaceAnswer, p.ID(), id)
 	}
 	return r
 }
@@ -156,7 +156,7 @@ func (p *Process) Answer(id, slot uint64) {
 		return
 	}
 	w := p.machine.w
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
 	}
 	if slot > 0 || r.before.slot > 0 { // among answers that all have the slot 0, none can go back
@@ -181,7 +181,7 @@ func (p *Process) Reject(id uint64) {
 	w := p.machine.w
 	r.outcome = rejected
 	w.Tally.Ops[r.op].Rejected++
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		p.machine.tracef("rejects %s", w.requestName(id))
 	}
 	p.checkRejection(id, r)

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has what differs for nodes with goroutines.
@@ -25,7 +25,7 @@ func (h *Harness) CanRun() error {
 	switch {
 	case !goroutines.Available():
 		return errors.New("nodes with Goroutines need the simulator's scheduler (assign c.Goroutines in a _test.go file, and run ijongo fuzz or ijongo test on Linux)")
-	case ijon.Run{}.Race():
+	case probe.Run{}.Race():
 		return goroutines.PrepareDetector()
 	}
 	return nil

@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file makes a changed message, with the harness's functions Decode, Encode and Sign.
@@ -50,9 +50,9 @@ func (w *World) decode(body any) (decoded any) {
 	if w.spec.Decode == nil || !w.spec.IsMessage(body) {
 		return nil
 	}
-	defer ijon.Hide()()
+	defer probe.Hide()()
 	var err error
-	ijon.Run{}.KeepRandom(func() {
+	probe.Run{}.KeepRandom(func() {
 		w.callHook("c.Decode", "return an error for a message that cannot be read", func() { decoded, err = w.spec.Decode(body) })
 	})
 	if err != nil {
@@ -78,7 +78,7 @@ func (w *World) falsify(l *lie, o *outgoing) (r tamper.Result, ok bool) {
 	if content == nil {
 		return r, false
 	}
-	ijon.Run{}.KeepRandom(func() { r, ok = w.spec.Sealed.Apply(content, l.verb.InScenario(), l.Lie, w.earlier) })
+	probe.Run{}.KeepRandom(func() { r, ok = w.spec.Sealed.Apply(content, l.verb.InScenario(), l.Lie, w.earlier) })
 	if !ok {
 		return r, false
 	}
@@ -105,7 +105,7 @@ func isAlike(a, b any) bool { return deep.TypedHash(a) == deep.TypedHash(b) }
 // hasField reports whether a path leads to a part of a message. It leaves no trace in the run.
 func (w *World) hasField(message any, path string) (has bool) {
 	if content, _ := w.contentOf(message); content != nil {
-		ijon.Run{}.KeepRandom(func() { has = w.spec.Sealed.HasField(content, path) })
+		probe.Run{}.KeepRandom(func() { has = w.spec.Sealed.HasField(content, path) })
 	}
 	return has
 }
@@ -134,12 +134,12 @@ func (w *World) sign(from int, changed any) (signed any) {
 	own := w.copyMessage(changed)
 	var result any // a call that has blocked may set it later
 	call := func() { w.callHook("c.Sign", cannotCarry("false"), func() { result = w.spec.Sign(signer, own) }) }
-	ijon.Node(from)
+	probe.Node(from)
 	m.inspect()
 	if w.Scheduler == nil {
 		call()
 	} else if !w.Scheduler.Ask(call) {
-		ijon.Run{}.Judge(true)
+		probe.Run{}.Judge(true)
 		if len(m.holds) == 0 { // or else a step holds the goroutine that has the lock
 			w.Refuse(errors.New("c.Sign waits for node " + course.Name(from) + ", which is blocked " + blockedAdvice))
 		}
@@ -151,9 +151,9 @@ func (w *World) sign(from int, changed any) (signed any) {
 // callHook calls a function of the harness on a message that may be a lie. Its annotations are not judged, and its panic
 // is a mistake of the harness.
 func (w *World) callHook(name, advice string, hook func()) {
-	wasJudged := ijon.Run{}.Judge(false)
+	wasJudged := probe.Run{}.Judge(false)
 	defer func() {
-		ijon.Run{}.Judge(wasJudged)
+		probe.Run{}.Judge(wasJudged)
 		value := recover()
 		if value == nil {
 			return

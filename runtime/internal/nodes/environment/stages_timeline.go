@@ -3,9 +3,9 @@
 package environment
 
 import (
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -14,19 +14,19 @@ import (
 
 // A passedStage is a passage that has taken an attempt further.
 type passedStage struct {
-	ijon.Passage
-	suspicion *ijon.Suspicion
+	probe.Passage
+	suspicion *probe.Suspicion
 	stage     int
 	record    wire.Record // without its text
 	add       func(wire.Record)
 }
 
-func (w *World) noteStage(a ijon.Advance, p ijon.Passage, node int) {
+func (w *World) noteStage(a probe.Advance, p probe.Passage, node int) {
 	r := wire.Record{At: w.Waited(), Kind: wire.NodeAction, Name: wire.StagePassed, Machine: course.Name(node)}
-	if isWork := p.Place >= 0 || p.Place == ijon.PlaceAnswer; isWork { // no message causes the other events
+	if isWork := p.Place >= 0 || p.Place == probe.PlaceAnswer; isWork { // no message causes the other events
 		r.After = w.history.cause
 	}
-	suspicion := ijon.Run{}.Suspicions()[a.Suspicion]
+	suspicion := probe.Run{}.Suspicions()[a.Suspicion]
 	w.history.stages = append(w.history.stages, passedStage{p, suspicion, a.Stage, r, narrate.Reserve()})
 }
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file tells a storm, in which messages cause ever more messages, from a burst or the backlog of a partition.
@@ -112,7 +112,7 @@ func (w *World) awaitDraining() {
 	for end := w.network.clock + drainTimeouts*w.spec.Timeout; !w.over && (full > 0 || w.network.clock < end); {
 		before := w.Tally.Messages
 		w.wait(deliveriesPerLook * w.Latency())
-		ijon.Step()
+		probe.Step()
 		if arrived := w.Tally.Messages - before; arrived < maxWaiting || w.longestLink() < maxWaiting/2 {
 			full = 0
 		} else if full += deliveriesPerLook; full >= fullDeliveries {

@@ -5,9 +5,9 @@ package environment
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file says whether a run has given its checks a subject: something at which one of them could have failed.
@@ -106,20 +106,20 @@ func (w *World) noteSilentChecks() (found bool) {
 // annotatedChecks reports whether the program has an annotation that can fail a run, and whether the latest run has
 // evaluated one. The annotation unreachable is evaluated by any work that does not reach it.
 func annotatedChecks(hasWorked bool) (isDeclared, isEvaluated bool) {
-	items := ijon.Items()
-	touched := ijon.Run{}.Touched(ijon.Bins, nil)
+	items := probe.Items()
+	touched := probe.Run{}.Touched(probe.Bins, nil)
 	for i := range items {
 		check := &items[i]
-		if !ijon.HasNever(check.Bins) {
+		if !probe.HasNever(check.Bins) {
 			continue
 		}
 		isDeclared = true
 		// The points of a covergroup are sampled together, and its crosses may have no bin for a sample.
-		isItsHit := func(t ijon.Touch) bool {
-			item := &items[t.ID-ijon.FirstItem]
+		isItsHit := func(t probe.Touch) bool {
+			item := &items[t.ID-probe.FirstItem]
 			return item == check || check.Group != "" && item.Group == check.Group && item.Package == check.Package
 		}
-		if hasWorked && check.Kind == string(ijon.VerbUnreachable) || slices.ContainsFunc(touched, isItsHit) {
+		if hasWorked && check.Kind == string(probe.VerbUnreachable) || slices.ContainsFunc(touched, isItsHit) {
 			return true, true
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -33,12 +33,12 @@ type Tally struct {
 	Tasks    int               // calls of a node: starts, messages, requests and timers
 	Events   int               // steps that have begun
 	Faults   [course.Verbs]int // faults that have had an effect, by verb
-	Checks   []string          // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
+	Checks   []string          // the checks that nodes have made through their Env, as keys of probe.ViolationKey
 	InUse    []string          // the checks for which nodes have called their Env, even if those had nothing to judge
 	Hash     uint64            // a hash of which node has done what, and when
 
 	Occasions []Occasion
-	Among     *ijon.Faults // counts Faults again, for the probes of changed blocks
+	Among     *probe.Faults // counts Faults again, for the probes of changed blocks
 
 	chronicler *Chronicler // or nil
 
@@ -156,10 +156,10 @@ func (w *World) Unjudged() string {
 
 func (t *Tally) reset(ops int) {
 	if t.Among == nil {
-		t.Among = new(ijon.Faults)
+		t.Among = new(probe.Faults)
 	}
 	t.Among.Reset()
-	ijon.Run{}.CountFaults(t.Among)
+	probe.Run{}.CountFaults(t.Among)
 	t.chronicler.reset()
 	*t = Tally{
 		chronicler: t.chronicler,
@@ -190,7 +190,7 @@ func (t *Tally) noteCheck(check, state string) {
 			return
 		}
 	}
-	t.Checks = append(t.Checks, ijon.ViolationKey(check, state))
+	t.Checks = append(t.Checks, probe.ViolationKey(check, state))
 }
 
 // noteOccasion notes that the harness has a check, and keeps its furthest progress.

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -30,7 +30,7 @@ func (*World) LogsItsCaptions() {}
 
 // traceEvent logs the cue or action of the scenario that begins at an index of the course, if any does.
 func (w *World) traceEvent(event int) {
-	if w.Plan == nil || !ijon.Tracing() {
+	if w.Plan == nil || !probe.Tracing() {
 		return
 	}
 	byEvent := func(p course.Part, event int) int { return p.Event - event }
@@ -48,21 +48,21 @@ func (w *World) traceEvent(event int) {
 
 // traceArrival logs that a node has reached the state for which the step at index cue waits.
 func (w *World) traceArrival(cue, node int) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		w.machines[node].record(wire.TriggerReached, "reaches "+w.course.Steps[cue].Trigger.State().String())
 	}
 }
 
 // traceEnding logs the end of a fault of links. A node logs its own start, and the end of its pause.
 func (w *World) traceEnding(s course.Step) {
-	if s.Verb == course.Release && ijon.Tracing() {
+	if s.Verb == course.Release && probe.Tracing() {
 		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up: " + s.Action(&w.spec.Setup).String()})
 	}
 }
 
 // traceExpiry logs the end of a fault of a callback or a disk.
 func (w *World) traceExpiry(fault course.Step) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		fault.Ends = false // leaves out the duration
 		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up for " + fault.Action(&w.spec.Setup).String()})
 	}
@@ -70,20 +70,20 @@ func (w *World) traceExpiry(fault course.Step) {
 
 // traceSpent logs that the faults have lasted as long as the harness allows.
 func (w *World) traceSpent() {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up for all faults: c.LongestFault is " + w.spec.LongestFault.String()})
 	}
 }
 
 // traceLastWait names the time between the last step and the end of the last fault.
 func (w *World) traceLastWait(d time.Duration) {
-	if w.Plan != nil && ijon.Tracing() {
+	if w.Plan != nil && probe.Tracing() {
 		w.record(wire.Record{Kind: wire.StepCue, Step: len(w.Plan.Steps) - 1, Text: "after " + d.Round(100*time.Microsecond).String() + ":"})
 	}
 }
 
 func (w *World) traceRecovery(away course.Set) {
-	if w.Plan == nil || !ijon.Tracing() {
+	if w.Plan == nil || !probe.Tracing() {
 		return
 	}
 	text := wire.Recovery
@@ -95,13 +95,13 @@ func (w *World) traceRecovery(away course.Set) {
 
 // TraceViolation logs the check that has ended the run.
 func (w *World) TraceViolation(v *sim.Violation) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		w.record(wire.Record{Kind: wire.Violation, Text: v.Key() + ": " + v.Detail, After: w.history.own, Rival: w.history.rival})
 	}
 }
 
 // traceRivals logs a violated agree annotation, so that the timeline names its two statements.
-func (w *World) traceRivals(v *ijon.Violation) {
+func (w *World) traceRivals(v *probe.Violation) {
 	if w.history.rival != 0 {
 		w.TraceViolation(&sim.Violation{Oracle: v.Oracle, Detail: v.Detail})
 	}
@@ -113,26 +113,26 @@ func (m *machine) record(kind wire.RecordKind, text string) {
 
 // trace logs what a node does.
 func (m *machine) trace(action string) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		m.record(wire.NodeAction, action)
 	}
 }
 
 // tracef is like trace. The String methods of its arguments do not change the run.
 func (m *machine) tracef(format string, args ...any) {
-	ijon.Run{}.KeepRandom(func() { m.trace(fmt.Sprintf(format, args...)) })
+	probe.Run{}.KeepRandom(func() { m.trace(fmt.Sprintf(format, args...)) })
 }
 
 // traceName is trace for an action that ends with a name. Without a timeline it does not allocate.
 func (m *machine) traceName(action, name string) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		m.trace(action + name)
 	}
 }
 
 // traceWait logs a hold, as in "waits 20ms at log.go:12".
 func (m *machine) traceWait(d time.Duration, where, name string) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		m.trace("waits " + d.Round(time.Microsecond).String() + " " + where + name)
 	}
 }
@@ -188,7 +188,7 @@ func (w *World) requestName(id uint64) string {
 
 // traceMessage logs what becomes of a message. The name says how it is disturbed, or is "".
 func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, message any) {
-	if !ijon.Tracing() || w.network.storm.limit > maxWaiting { // a timeline shows a storm only up to the overflow
+	if !probe.Tracing() || w.network.storm.limit > maxWaiting { // a timeline shows a storm only up to the overflow
 		return
 	}
 	r := wire.Record{Kind: kind, Name: name, Machine: course.Name(from), To: course.Name(to), Text: w.describe(message)}
@@ -206,7 +206,7 @@ func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, me
 
 // describe returns a message in words, without changing the run.
 func (w *World) describe(message any) string {
-	defer ijon.Hide()()
+	defer probe.Hide()()
 	if w.Experiment.WithoutContents {
 		return w.kinds.of(message)
 	}
@@ -226,7 +226,7 @@ func (w *World) describe(message any) string {
 		}
 	}
 	if w.spec.Describe != nil && w.spec.IsMessage(content) {
-		ijon.Run{}.KeepRandom(func() {
+		probe.Run{}.KeepRandom(func() {
 			if w.spec.Faulty != 0 { // a lie may lack a part that c.Describe needs, and then gets the default
 				defer func() { _ = recover() }()
 			}
@@ -250,7 +250,7 @@ func (m *machine) traceStatement(format string, args ...any) (id int) {
 func (m *machine) traceNamedStatement(verb, format string, args ...any) (id int) {
 	h := &m.w.history
 	r := wire.Record{Kind: wire.NodeAction, Name: verb, Machine: course.Name(m.id), ID: h.nextID(), After: h.cause}
-	ijon.Run{}.KeepRandom(func() { r.Text = fmt.Sprintf(format, args...) })
+	probe.Run{}.KeepRandom(func() { r.Text = fmt.Sprintf(format, args...) })
 	m.w.record(r)
 	return r.ID
 }

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -54,7 +54,7 @@ func (t *Trail) reset(x *wire.Experiment) {
 	}
 	if x.Sites {
 		t.byDeed = map[deedKey]int{}
-		t.counters = bytes.Clone(ijon.Counters())
+		t.counters = bytes.Clone(probe.Counters())
 	}
 }
 
@@ -179,7 +179,7 @@ func (w *World) noteEdges(node int) {
 	const chunk = 64 // most tasks leave most counters alone
 	before := w.Trail.counters
 	for start := 0; start < len(before); start += chunk {
-		now := ijon.Counters()[start:min(start+chunk, len(before))]
+		now := probe.Counters()[start:min(start+chunk, len(before))]
 		if bytes.Equal(now, before[start:start+len(now)]) {
 			continue
 		}

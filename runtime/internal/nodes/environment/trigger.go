@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A watch counts the visits of protocol states for triggers, such as "when role becomes Leader, 2nd time". The counts
@@ -97,11 +97,11 @@ func (w *World) listen() {
 			last.byTopic = make([]*states.State, len(w.States.Topics))
 		}
 	}
-	w.listener.Kinds = ijon.VisitPlace | ijon.VisitValue | ijon.VisitRecord | ijon.VisitBin
+	w.listener.Kinds = probe.VisitPlace | probe.VisitValue | probe.VisitRecord | probe.VisitBin
 	if w.watch.hearsChecks || w.States.MixesChecks {
-		w.listener.Kinds |= ijon.VisitHeld | ijon.VisitAgreement
+		w.listener.Kinds |= probe.VisitHeld | probe.VisitAgreement
 	}
-	ijon.Run{}.Listen(&w.listener)
+	probe.Run{}.Listen(&w.listener)
 }
 
 // watchNext restarts the counts for the next cue. Visits during the actions before that cue count too.
@@ -127,7 +127,7 @@ func (w *World) nextCue() int {
 	return noStep
 }
 
-// A sample is the bins of the points of a covergroup, as [ijon.Listener.IsRepeat] reports them.
+// A sample is the bins of the points of a covergroup, as [probe.Listener.IsRepeat] reports them.
 type sample struct {
 	group int
 	bins  uint64
@@ -156,7 +156,7 @@ func (w *World) countsRepeats() bool {
 
 // onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
 // belong to no node.
-func (w *World) onVisit(v ijon.Visit) {
+func (w *World) onVisit(v probe.Visit) {
 	p := w.running
 	if p == nil || p.ended {
 		return
@@ -173,7 +173,7 @@ func (w *World) onVisit(v ijon.Visit) {
 		*settled = v
 	}
 	node, value := p.ID(), v.Value
-	if v.Kind == ijon.VisitAgreement { // a trigger cannot wait for the value of a check
+	if v.Kind == probe.VisitAgreement { // a trigger cannot wait for the value of a check
 		value = 0
 	}
 	last := &w.watch.last[node]

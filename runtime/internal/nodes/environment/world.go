@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
@@ -18,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -36,11 +36,11 @@ type World struct {
 	AsksMild  bool           // the harness has asked whether a run is mild
 	Catalog   tamper.Catalog // the fields that the search has learned for its lies
 	hasHungUp bool           // a node has called HangUp in any run
-	listener  ijon.Listener
+	listener  probe.Listener
 	places
 
-	senderUse     ijon.SenderUse // of the functions that have got messages in any run
-	TrustsRecords bool           // in any run, a start has returned without a sync of the records that it has found
+	senderUse     probe.SenderUse // of the functions that have got messages in any run
+	TrustsRecords bool            // in any run, a start has returned without a sync of the records that it has found
 
 	HasDecoded  bool  // c.Decode has read a message in any run
 	DecodeError error // its latest error
@@ -131,7 +131,7 @@ func New(h *Harness) *World {
 	w.heapBefore = liveHeap()
 	w.weighAt = weighEvery
 	w.States = states.NewTable()
-	w.listener = ijon.Listener{Visit: w.onVisit, IsRepeat: w.isRepeat, Tuples: true, Serial: true}
+	w.listener = probe.Listener{Visit: w.onVisit, IsRepeat: w.isRepeat, Tuples: true, Serial: true}
 	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}, w: w}
 	if h.goroutines {
 		w.Scheduler = new(goroutines.Scheduler)
@@ -170,19 +170,17 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 
 // oversee calls play, and ends it where a node violates an annotation, hangs or blocks.
 func (w *World) oversee(seed uint64, play func()) {
-	ijon.OnFail(w.onViolation)
-	defer ijon.OnFail(nil)
-	ijon.Run{}.OnViolation(w.passesAnnotation)
-	defer ijon.Run{}.OnViolation(nil)
-	ijon.Run{}.OnPassage(w.onPassage)
-	defer ijon.Run{}.OnPassage(nil)
+	l := &probe.Listener{Fail: w.onViolation, IsKnown: w.passesAnnotation, Passage: w.onPassage}
+	if probe.Tracing() {
+		l.Statement = w.onStatement
+	}
+	probe.Run{}.Listen(l)
+	defer probe.Run{}.Unlisten(l)
 	if w.LongestEvent > 0 {
 		draw.OnIterations = w.onIterations
 		defer func() { draw.OnIterations = nil }()
 	}
-	if ijon.Tracing() {
-		ijon.Run{}.OnStatement(w.onStatement)
-		defer ijon.Run{}.OnStatement(nil)
+	if probe.Tracing() {
 		defer w.traceStages()
 	}
 	defer sharing.End()
@@ -194,7 +192,7 @@ func (w *World) oversee(seed uint64, play func()) {
 		return
 	}
 	defer w.leaveCoroutines()
-	if (ijon.Run{}).Race() { // nothing orders a blocked node before its watcher
+	if (probe.Run{}).Race() { // nothing orders a blocked node before its watcher
 		play()
 	} else {
 		w.playWatched(play)
@@ -258,7 +256,7 @@ func (w *World) reset() {
 	w.Ledger.reset()
 	w.Trail.reset(&w.Experiment)
 	w.history = history{}
-	ijon.Run{}.EndAttempts()
+	probe.Run{}.EndAttempts()
 	w.network.reset(w.spec.Nodes)
 	w.log.reset()
 	clear(w.keys)

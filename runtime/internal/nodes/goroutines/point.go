@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Point is a statement at which a goroutine uses a lock or a channel, or makes an access. An access is another way to
@@ -108,7 +108,7 @@ func (p *Point) locate(f runtime.Frame) bool {
 		// A harness may rely on its variables between two waits, and an unlock is no wait.
 		return p.Operation != "unlock"
 	}
-	return slices.Contains(ijon.ServerPackages(), importPath)
+	return slices.Contains(probe.ServerPackages(), importPath)
 }
 
 // hidesAccesses reports whether the accesses below a frame are no points. An annotation has to see a single state, and
@@ -124,7 +124,7 @@ func isInTest(f runtime.Frame) bool { return strings.HasSuffix(f.File, "_test.go
 func isOfHarness(f runtime.Frame) bool {
 	importPath, _ := splitName(f.Function)
 	c := crash.Frame{Func: f.Function}
-	return isInTest(f) || !c.Standard() && !c.Own() && !slices.Contains(ijon.ServerPackages(), importPath)
+	return isInTest(f) || !c.Standard() && !c.Own() && !slices.Contains(probe.ServerPackages(), importPath)
 }
 
 // closure matches what the compiler appends to the name of a function for a closure or an instance.

@@ -14,13 +14,13 @@ import (
 	"sync"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // The race detector sees neither the accesses nor the synchronization of this module, and a goroutine that this module
 // starts happens after nothing. So code that nodes call needs no care, with two exceptions. Where it calls the user's
-// code for its own ends, as to copy or describe a message, it needs "defer ijon.Hide()()". And where the user may rely
+// code for its own ends, as to copy or describe a message, it needs "defer probe.Hide()()". And where the user may rely
 // on an order, it needs [Release] and [Acquire].
 
 // detector has the functions that the overlay adds to a build with -race. It is zero otherwise. As for host, the name
@@ -66,7 +66,7 @@ func Checks() []string {
 
 // PrepareDetector returns an error if the build has the race detector, and runs cannot use it.
 var PrepareDetector = sync.OnceValue(func() (err error) {
-	if !(ijon.Run{}).Race() {
+	if !(probe.Run{}).Race() {
 		return nil
 	}
 	if detector.run == nil {
@@ -77,10 +77,10 @@ var PrepareDetector = sync.OnceValue(func() (err error) {
 		return err
 	}
 	detector.begin(kindOf)
-	ijon.Run{}.OnHide(func() func() {
+	probe.Run{}.Listen(&probe.Listener{Hide: func() func() {
 		detector.hide()
 		return detector.show
-	})
+	}})
 	return os.Remove(reportFile.Name())
 })
 

@@ -7,10 +7,10 @@ import (
 	"time"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // maxTurns is how often the goroutines of a node may take turns in one event.
@@ -73,8 +73,8 @@ const Check = "goroutines block"
 func (s *Scheduler) Go(id int, now time.Duration, f func()) {
 	s.now = s.origin(id) + int64(now)
 	if !s.event(id, f, maxTurns) {
-		ijon.Violated(Check)
-		panic(&ijon.Violation{Oracle: Check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
+		probe.Violated(Check)
+		panic(&probe.Violation{Oracle: Check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
 	}
 }
 
@@ -92,7 +92,7 @@ func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }
 func (s *Scheduler) Peek(f func()) bool { return s.call(peeker, f, 1) }
 
 func (s *Scheduler) call(id int, f func(), turns int) (returned bool) {
-	defer ijon.Hide()() // f may read fields without their lock
+	defer probe.Hide()() // f may read fields without their lock
 	s.event(id, func() {
 		f()
 		returned = true

@@ -6,16 +6,16 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A director takes the steps of a direct trial, which causes only what the stages of a suspicion name.
 type director struct {
 	*Run
 	suspicion int // its index
-	stages    []ijon.Stage
+	stages    []probe.Stage
 
 	passed, node int           // the stages that the run has passed, and the node of the latest
 	attempts     int           // at the next stage
@@ -25,8 +25,8 @@ type director struct {
 
 // beDirect makes r a direct trial, with the settings of its base. It returns nil if the stages name no fault.
 func (r *Run) beDirect() *Run {
-	all := ijon.Run{}.Suspicions()
-	i := slices.IndexFunc(all, func(s *ijon.Suspicion) bool { return s.Name == r.order.Direct })
+	all := probe.Run{}.Suspicions()
+	i := slices.IndexFunc(all, func(s *probe.Suspicion) bool { return s.Name == r.order.Direct })
 	if i < 0 || !slices.ContainsFunc(all[i].Stages, trial.NamesFault) {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (r *Run) beDirect() *Run {
 	return r
 }
 
-func (d *director) advance(a ijon.Advance, node int) {
+func (d *director) advance(a probe.Advance, node int) {
 	if a.Suspicion == d.suspicion && a.Distance == 0 && a.Stage >= d.passed {
 		d.passed, d.node, d.attempts = a.Stage+1, node, 0
 	}
@@ -56,7 +56,7 @@ func (d *director) approach() bool {
 		return false
 	}
 	switch d.attempts++; {
-	case stage.Place == ijon.PlaceRequest || stage.Place == ijon.PlaceAnswer:
+	case stage.Place == probe.PlaceRequest || stage.Place == probe.PlaceAnswer:
 		d.request(&stage)
 	case trial.NamesFault(stage) && !isInFault:
 		d.beginFault(&stage)
@@ -70,7 +70,7 @@ func (d *director) approach() bool {
 }
 
 // nodeFor draws one of some nodes on which a stage may be. Mostly that is the node of the stage before.
-func (d *director) nodeFor(stage *ijon.Stage, among course.Set) course.Set {
+func (d *director) nodeFor(stage *probe.Stage, among course.Set) course.Set {
 	var fit course.Set
 	for id := range among.Each {
 		if stage.MayBeOn(course.Name(id)) {
@@ -86,7 +86,7 @@ func (d *director) nodeFor(stage *ijon.Stage, among course.Set) course.Set {
 	return d.oneOf(fit)
 }
 
-func (d *director) request(stage *ijon.Stage) {
+func (d *director) request(stage *probe.Stage) {
 	ops := d.world.Spec().Ops
 	var fit []int
 	for op := range ops {
@@ -101,7 +101,7 @@ func (d *director) request(stage *ijon.Stage) {
 }
 
 // beginFault begins the fault that a stage names. Only the first one is long.
-func (d *director) beginFault(stage *ijon.Stage) {
+func (d *director) beginFault(stage *probe.Stage) {
 	lasts := min(d.timeout(), d.order.Lasts)
 	if d.back == 0 {
 		lasts = d.order.Lasts

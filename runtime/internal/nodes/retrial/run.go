@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Run is one trial. It is an [environment.Guide].
@@ -174,7 +174,7 @@ func (r *Run) WatchesChecks() bool { return r.hasTriggers }
 func (r *Run) Delays() bool { return r.hasPlaces }
 
 // Advance tells a direct trial how far it has got.
-func (r *Run) Advance(a ijon.Advance, node int) {
+func (r *Run) Advance(a probe.Advance, node int) {
 	if r.direct != nil {
 		r.direct.advance(a, node)
 	}

@@ -5,11 +5,11 @@ package runner
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -137,7 +137,7 @@ func (r *Runner) countChecks(v *sim.Violation) {
 		r.account.Check(name)
 	}
 	for _, o := range r.world.Tally.Occasions {
-		check := r.account.Check(ijon.ViolationKey(o.Check, o.Op))
+		check := r.account.Check(probe.ViolationKey(o.Check, o.Op))
 		check.Occasional = true
 		if o.Progress == environment.Applied || v != nil && v.Oracle == check.Name {
 			check.Runs++

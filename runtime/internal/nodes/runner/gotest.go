@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -191,7 +191,7 @@ func lacksAnnotations(x *translation) bool {
 
 // isInstrumented reports whether ijongo has built the program, so that annotations are more than comments.
 func isInstrumented() bool {
-	module, _ := ijon.Program()
+	module, _ := probe.Program()
 	return module != ""
 }
 

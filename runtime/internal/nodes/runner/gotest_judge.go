@@ -14,9 +14,9 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
@@ -121,12 +121,12 @@ func (g *goTest) outcomeOf(input []byte, accepts func(*run.Failure) bool) (o wir
 	if result.Failure != nil {
 		o.Ending = wire.Violated
 		o.Check = result.Failure.Check
-		o.Key = ijon.ViolationKey(o.Check, result.Failure.State)
+		o.Key = probe.ViolationKey(o.Check, result.Failure.State)
 		o.Text = violationText(result.Failure)
 	}
 	return o, err
 }
 
 func violationText(f *run.Failure) string {
-	return fmt.Sprintf("violated: %s: %s", ijon.ViolationKey(f.Check, f.State), f.Text)
+	return fmt.Sprintf("violated: %s: %s", probe.ViolationKey(f.Check, f.State), f.Text)
 }

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -97,7 +97,7 @@ func (r *Runner) Report(p *wire.Played) {
 // expects reports whether a scenario records a failure of the check of an occasion, and of its operation.
 func expects(s *scenario.Scenario, o environment.Occasion) bool {
 	key, _, _ := strings.Cut(s.Expect, ": ")
-	return s.Expects(o.Check) && (o.Op == "" || key == ijon.ViolationKey(o.Check, o.Op))
+	return s.Expects(o.Check) && (o.Op == "" || key == probe.ViolationKey(o.Check, o.Op))
 }
 
 // stagesOf returns the line "stages" of the latest run. It is zero unless a suspicion is complete or sought.

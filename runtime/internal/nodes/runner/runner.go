@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -16,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
@@ -28,7 +28,7 @@ const maxSearchedEvents = 4000
 type Runner struct {
 	name    string // the name of the fuzz function
 	world   *environment.World
-	layout  ijon.Layout                 // how a byte input divides into a header and events
+	layout  probe.Layout                // how a byte input divides into a header and events
 	latest  *translation                // the input that was translated last, which Report describes
 	account wire.Account                // what the runs have tested since the last call of TakeAccount
 	fields  map[string]*wire.FieldCount // the lies since then, by the name of their field
@@ -71,7 +71,7 @@ func Fuzz(f *testing.F, w *environment.World) {
 	w.IsKnown = run.KnownBy(os.Getenv(wire.EnvKnown))
 	r := New(f.Name(), w)
 	r.isPlainGoTest = isPlainGoTest
-	ijon.Schedule(r.layout)
+	probe.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
 	worker.HookNodes(f, worker.Engine{Nodes: r, NewDriver: r.newDriver}, config, tests.addSaved, tests.run)
 }
@@ -184,7 +184,7 @@ func (r *Runner) playScenario(text []byte) (*sim.Violation, error) {
 
 // playBytes runs a byte input. It translates the input to a scenario only if a timeline has to quote its steps.
 func (r *Runner) playBytes(input []byte) (*sim.Violation, error) {
-	if ijon.Tracing() {
+	if probe.Tracing() {
 		translated, err := r.translateValid(input)
 		if err != nil {
 			return nil, err

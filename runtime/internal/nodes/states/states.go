@@ -6,27 +6,27 @@ import (
 	"cmp"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // A Topic is an annotation, or an item of a covergroup.
 type Topic struct {
-	ijon.Clauses
+	probe.Clauses
 	Index  int    // in Table.Topics
 	Name   string // the name by which a trigger refers to the topic
 	Short  string // the name of an item without its group
 	Kind   Kind
-	Item   *ijon.Item // nil for an annotation
-	States []*State   // in the order of their first visits
+	Item   *probe.Item // nil for an annotation
+	States []*State    // in the order of their first visits
 
-	annotation *ijon.Annotation // nil for an item
-	ids        []ijon.ID        // all annotations that have this name
+	annotation *probe.Annotation // nil for an item
+	ids        []probe.ID        // all annotations that have this name
 	byValue    map[uint64]*State
 }
 
 // Evaluated reports whether the topic is a condition that this run has evaluated. A condition that was always false is
 // evaluated, but not visited.
-func (t *Topic) Evaluated() bool { return slices.ContainsFunc(t.ids, ijon.Run{}.Evaluated) }
+func (t *Topic) Evaluated() bool { return slices.ContainsFunc(t.ids, probe.Run{}.Evaluated) }
 
 // HasNamesakes reports whether several annotations belong to the topic.
 func (t *Topic) HasNamesakes() bool { return len(t.ids) > 1 }
@@ -87,14 +87,14 @@ func NewTable() *Table {
 // addAnnotations adds the topics of the annotations. Annotations with the same name share a topic, because a trigger
 // cannot tell them apart.
 func (t *Table) addAnnotations() {
-	annotations := ijon.Annotations()
+	annotations := probe.Annotations()
 	t.annotations = make([]*Topic, len(annotations))
 	for id, a := range annotations {
 		kind, hasStates := kindOf(a.Verb)
 		if !hasStates {
 			continue
 		}
-		if a.Goal == ijon.ChangeGoal { // the search aims at this code, so only reaching it matters
+		if a.Goal == probe.ChangeGoal { // the search aims at this code, so only reaching it matters
 			kind = Place
 		}
 		name := a.StateName()
@@ -103,20 +103,20 @@ func (t *Table) addAnnotations() {
 		}
 		topic := t.byName[name][0]
 		t.MixesChecks = t.MixesChecks || kind == Check && topic.Kind != Check
-		topic.ids = append(topic.ids, ijon.ID(id))
+		topic.ids = append(topic.ids, probe.ID(id))
 		t.annotations[id] = topic
 	}
 }
 
 // addItems adds a topic for each item that belongs to a covergroup.
 func (t *Table) addItems() {
-	items := ijon.Items()
+	items := probe.Items()
 	t.items = make([]*Topic, len(items))
 	for i := range items {
 		item := &items[i]
 		t.byBin = append(t.byBin, make([]*State, len(item.Bins))...)
 		if item.Group != "" {
-			kind, _ := kindOf(ijon.Verb(item.Kind))
+			kind, _ := kindOf(probe.Verb(item.Kind))
 			t.items[i] = t.add(&Topic{Clauses: item.Clauses, Name: item.Title(), Short: item.Name, Kind: kind, Item: item})
 		}
 	}
@@ -132,15 +132,15 @@ func (t *Table) add(topic *Topic) *Topic {
 }
 
 // kindOf returns the kind of topic for a verb. It reports false for a verb that has no states to visit.
-func kindOf(verb ijon.Verb) (kind Kind, hasStates bool) {
+func kindOf(verb probe.Verb) (kind Kind, hasStates bool) {
 	switch verb {
-	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbWaive, ijon.VerbUnreachable:
+	case probe.VerbAction, probe.VerbCtx, probe.VerbXor, probe.VerbWaive, probe.VerbUnreachable:
 		return 0, false
-	case ijon.VerbAlways, ijon.VerbAgree:
+	case probe.VerbAlways, probe.VerbAgree:
 		return Check, true
-	case ijon.VerbSet, ijon.VerbInc, "trans", "seq":
+	case probe.VerbSet, probe.VerbInc, "trans", "seq":
 		return Event, true
-	case ijon.VerbState, "point", "cross":
+	case probe.VerbState, "point", "cross":
 		return Lasting, true
 	}
 	if verb.HasRecord() {
@@ -158,12 +158,12 @@ func (t *Table) Named(name string) []*Topic {
 	return t.byShort[name]
 }
 
-// TopicOf returns the topic of an [ijon.Visit], or nil.
-func (t *Table) TopicOf(id ijon.ID) *Topic {
+// TopicOf returns the topic of an [probe.Visit], or nil.
+func (t *Table) TopicOf(id probe.ID) *Topic {
 	list := t.annotations
-	if id >= ijon.FirstItem {
+	if id >= probe.FirstItem {
 		list = t.items
-		id -= ijon.FirstItem
+		id -= probe.FirstItem
 	}
 	if uint(id) >= uint(len(list)) {
 		return nil
@@ -207,11 +207,11 @@ func (s *State) describe(value uint64) {
 	case topic.Item != nil: // the value is the number of a bin, and the item's bins begin at Item.First
 		bin := &topic.Item.Bins[int(value)-topic.Item.First]
 		s.Value = bin.Name
-		s.Guides = s.Guides && bin.Kind == ijon.Wanted
+		s.Guides = s.Guides && bin.Kind == probe.Wanted
 	case topic.Kind == Record:
 		s.Value = topic.annotation.Format(value)
 	default:
-		s.Plain, s.Value = ijon.Run{}.ValueNames(value)
+		s.Plain, s.Value = probe.Run{}.ValueNames(value)
 		isBelowCap := len(topic.States) < cmp.Or(topic.annotation.Cap, defaultCap)
 		s.Guides = s.Guides && isBelowCap
 	}
@@ -236,7 +236,7 @@ func (s *State) Neighbors(yield func(*State) bool) {
 				differences++
 			}
 		}
-		isNeighbor := differences == 1 && bin.Kind == ijon.Wanted
+		isNeighbor := differences == 1 && bin.Kind == probe.Wanted
 		if isNeighbor && !yield(s.Topic.byValue[uint64(item.First+i)]) {
 			return
 		}

@@ -5,9 +5,9 @@ package strike
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file plays a run of a climb. The run replays a way to some stage, acts there, and gets a short tail of steps.
@@ -69,7 +69,7 @@ func (s *Search) drawTail() int {
 }
 
 // Advance learns that a node has taken the run further along a suspicion.
-func (s *Search) Advance(a ijon.Advance, node int) {
+func (s *Search) Advance(a probe.Advance, node int) {
 	if a.Suspicion >= len(s.climbs) || s.climbs[a.Suspicion] == nil {
 		return
 	}
@@ -169,7 +169,7 @@ func (s *Search) keepStageWay(c *climb, node int, isNewLevel bool) bool {
 // visitInAscent acts at a visit if the run has just made progress, and now and then at other visits of a stage.
 func (s *Search) visitInAscent(state *states.State, node int) {
 	r := &s.run
-	isStage := func(stage ijon.Stage) bool { return stage.Place >= 0 && s.table.TopicOf(stage.Place) == state.Topic }
+	isStage := func(stage probe.Stage) bool { return stage.Place >= 0 && s.table.TopicOf(stage.Place) == state.Topic }
 	if r.replaying != nil || r.ended || !slices.ContainsFunc(r.Stages, isStage) || !s.world.CanStrike() {
 		return
 	}

@@ -7,8 +7,8 @@ import (
 	"math"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 // This file has what the search knows about each suspicion, and chooses where the next run begins. A run is at level n
@@ -16,7 +16,7 @@ import (
 
 // A climb is the search for one suspicion.
 type climb struct {
-	*ijon.Suspicion
+	*probe.Suspicion
 	levels []level // from 0 to the number of stages
 
 	spent   float64 // tasks, each divided by the weight that the climb had then
@@ -76,7 +76,7 @@ func (w *stageWay) worth() float64 {
 
 // newClimbs returns a climb for each suspicion, by its index. It is nil for a suspicion that the search does not seek.
 func newClimbs(goal string) (climbs []*climb) {
-	for _, suspicion := range (ijon.Run{}).Suspicions() {
+	for _, suspicion := range (probe.Run{}).Suspicions() {
 		var c *climb
 		if !suspicion.Observe && (goal == "" || goal == suspicion.Goal) {
 			c = &climb{Suspicion: suspicion, levels: make([]level, len(suspicion.Stages)+1)}
@@ -102,7 +102,7 @@ func (s *Search) chooseClimb() (chosen *climb) {
 	weights := 0.0
 	for _, c := range s.climbs {
 		// Some changed code is out of the harness's reach, and must not take the time of the rest.
-		if c == nil || c.Goal == ijon.ChangeGoal && len(c.levels[1].first.ways) == 0 {
+		if c == nil || c.Goal == probe.ChangeGoal && len(c.levels[1].first.ways) == 0 {
 			continue
 		}
 		weights += c.weight()

@@ -5,8 +5,8 @@ package strike
 import (
 	"math"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -31,7 +31,7 @@ type knowledge struct {
 	// at few. So only this share of the runs hears of them, and makes all those strikes.
 	checksShare float64
 
-	slots []ijon.Touch // a buffer that retireRecords reuses
+	slots []probe.Touch // a buffer that retireRecords reuses
 }
 
 // A topicStats has the statistics of one annotation, or of one item of a covergroup.
@@ -162,7 +162,7 @@ func (k *knowledge) discover(at, struck *stateStats) {
 
 // retireRecords stops a topic such as a max from guiding the search once its "until" condition has been true.
 func (k *knowledge) retireRecords() {
-	k.slots = ijon.Run{}.Touched(ijon.Slots, k.slots[:0])
+	k.slots = probe.Run{}.Touched(probe.Slots, k.slots[:0])
 	for _, slot := range k.slots {
 		topic := k.table.TopicOf(slot.ID)
 		if slot.Retired && topic != nil && topic.Kind == states.Record {

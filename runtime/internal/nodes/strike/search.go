@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -136,15 +136,15 @@ func New(w *environment.World, config wire.Config) *Search {
 func (s *Search) planClimbs() {
 	goal := s.config.Goal
 	s.climbs, s.climbingShare = newClimbs(goal), usualClimbingShare
-	if goal == ijon.ChangeGoal { // each changed statement becomes a suspicion of one stage
-		ijon.Run{}.Seek(goal)
+	if goal == probe.ChangeGoal { // each changed statement becomes a suspicion of one stage
+		probe.Run{}.Seek(goal)
 		s.climbs = newClimbs(goal)
 	}
 	if !s.seeksStates() {
 		return
 	}
 	hasSuspicion := slices.ContainsFunc(s.climbs, func(c *climb) bool { return c != nil })
-	ijon.Run{}.Seek(goal)
+	probe.Run{}.Seek(goal)
 	topics := slices.DeleteFunc(slices.Clone(s.world.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
 	hasOnlyCovers := !slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Kind != states.Place })
 	hasGroup := slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Item != nil })
@@ -160,10 +160,10 @@ func (s *Search) setup() *course.Setup { return &s.world.Spec().Setup }
 
 // seeksStates reports whether the search has a goal whose states it has to reach. The goal of changed code does not
 // count, because most changed code is easy to reach.
-func (s *Search) seeksStates() bool { return s.stateGoal != "" && s.stateGoal != ijon.ChangeGoal }
+func (s *Search) seeksStates() bool { return s.stateGoal != "" && s.stateGoal != probe.ChangeGoal }
 
 // hasGoal reports whether the user has named a goal. With any other search the user wants every bug.
-func (s *Search) hasGoal() bool { return s.config.Goal != "" && s.config.Goal != ijon.ChangeGoal }
+func (s *Search) hasGoal() bool { return s.config.Goal != "" && s.config.Goal != probe.ChangeGoal }
 
 // Run draws and plays a run. The error is a mistake of the harness.
 func (s *Search) Run() (*sim.Violation, error) {

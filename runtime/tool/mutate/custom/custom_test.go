@@ -8,17 +8,17 @@ import (
 	"strings"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var (
 	schedules = wire.Layout{
 		Header: 8, Record: 4, Words: [][]byte{[]byte("ab"), []byte("longer")},
-		Kinds: []ijon.Kind{
-			{Name: "tick", Weight: 8, Fields: []ijon.Field{ijon.FieldNode}},
-			{Name: "deliver", Weight: 30, Fields: []ijon.Field{ijon.FieldLink}},
+		Kinds: []probe.Kind{
+			{Name: "tick", Weight: 8, Fields: []probe.Field{probe.FieldNode}},
+			{Name: "deliver", Weight: 30, Fields: []probe.Field{probe.FieldLink}},
 			{Name: "never"},
 		},
 		Nodes: &wire.Nodes{At: 7, Of: func() []int {

@@ -6,8 +6,8 @@ import (
 	"math/rand"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -16,7 +16,7 @@ import (
 // MakesCheck reports whether some random run makes the check that s expects to fail. Env.Answer and its like need no
 // declaration, and a fix may keep the scenario itself from calling them. The runs are byte inputs that begin with a
 // header, which has the settings of s. Play has to report their checks.
-func MakesCheck(play rules.Player, s *scenario.Scenario, layout ijon.Layout, header []byte) (bool, error) {
+func MakesCheck(play rules.Player, s *scenario.Scenario, layout probe.Layout, header []byte) (bool, error) {
 	const events = 400
 	random := rand.New(rand.NewSource(1))
 	inputs := func(yield func([]byte) bool) {

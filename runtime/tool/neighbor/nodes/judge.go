@@ -7,8 +7,8 @@ import (
 	"math"
 	"math/rand/v2"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -36,8 +36,8 @@ type Search struct {
 	Runs int
 
 	// The annotations and covergroup items of the program, for triggers whose state has been renamed.
-	Annotations []ijon.Annotation
-	Items       []ijon.Item
+	Annotations []probe.Annotation
+	Items       []probe.Item
 
 	// IsRemoved may be nil. It reports whether a fix explains that no run reaches the annotation of a step.
 	IsRemoved func(s *scenario.Scenario, step int) (bool, error)

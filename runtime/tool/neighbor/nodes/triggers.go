@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"unicode"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -39,10 +39,10 @@ func (s *search) otherStates(t *trial) []change {
 	return s.otherNames(state)
 }
 
-func isInCovergroup(item ijon.Item) bool { return item.Group != "" }
+func isInCovergroup(item probe.Item) bool { return item.Group != "" }
 
 // otherBins returns repairs that replace the value of a state by each bin of its item.
-func otherBins(state scenario.State, item ijon.Item) (all []change) {
+func otherBins(state scenario.State, item probe.Item) (all []change) {
 	for _, bin := range item.Bins {
 		all = append(all, editTriggers(inPlaceOf(bin.Name, state.Value), state.Name, func(t *scenario.Trigger) {
 			edit.Exchange(&t.Value, state.Value, bin.Name)
@@ -71,8 +71,8 @@ func anyValues(state scenario.State) (all []change) {
 // an annotation that ijongo has added automatically, whose name follows the code. If it is the only item whose values
 // include the awaited constant, such as StateLeader, it counts as the same annotation.
 func (s *search) otherNames(state scenario.State) (all []change) {
-	hasValue := func(b ijon.Bin) bool { return state.Value == "" || b.Name == state.Value }
-	var candidates []ijon.Item
+	hasValue := func(b probe.Bin) bool { return state.Value == "" || b.Name == state.Value }
+	var candidates []probe.Item
 	for _, item := range s.Items {
 		if isInCovergroup(item) && slices.ContainsFunc(item.Bins, hasValue) {
 			candidates = append(candidates, item)

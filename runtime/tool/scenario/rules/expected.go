@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -38,7 +38,7 @@ func FailsCheck(s *scenario.Scenario, o wire.Outcome) bool {
 func CheckOf(o wire.Outcome) string {
 	switch {
 	case o.Check == wire.ForbiddenCheck && o.Facts != nil:
-		return ijon.ViolationKey(o.Check, o.Facts.Forbidden)
+		return probe.ViolationKey(o.Check, o.Facts.Forbidden)
 	case o.Check == wire.AgreeCheck: // the key includes the name that was passed to Env.Agree
 		return o.Key
 	case o.Check != "" || o.Ending == wire.Violated:

@@ -6,8 +6,8 @@ import (
 	"runtime"
 	"testing"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/hook"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
 func TestMain(m *testing.M) {
@@ -28,7 +28,7 @@ func FuzzBehaviour(f *testing.F) {
 	hook.Fuzz(f)(func(t *testing.T, data []byte) {
 		do := behaviours[string(data)]
 		if do == nil {
-			ijon.Logf("plain run of %q", data)
+			probe.Logf("plain run of %q", data)
 			return
 		}
 		do(t)
@@ -44,37 +44,37 @@ var behaviours = map[string]func(t *testing.T){
 	"helper":     helper,
 	"goexit":     func(t *testing.T) { runtime.Goexit() },
 	"exit":       func(t *testing.T) { os.Exit(0) },
-	"parallel":   func(t *testing.T) { t.Parallel(); ijon.Logf("went on") },
+	"parallel":   func(t *testing.T) { t.Parallel(); probe.Logf("went on") },
 	"spoil":      func(t *testing.T) {},
-	"violated":   func(t *testing.T) { ijon.Violated("two leaders"); t.Fatal("n1 and n2") },
+	"violated":   func(t *testing.T) { probe.Violated("two leaders"); t.Fatal("n1 and n2") },
 	"recovered": func(t *testing.T) {
 		defer func() { recover() }()
-		ijon.Always(ijon.Declare(ijon.VerbAlways, "n >= 0"), false)
+		probe.Always(probe.Declare(probe.VerbAlways, "n >= 0"), false)
 	},
 	"cleanup": func(t *testing.T) {
-		t.Cleanup(func() { ijon.Logf("first registered") })
-		t.Cleanup(func() { ijon.Logf("last registered") })
-		ijon.Logf("body")
+		t.Cleanup(func() { probe.Logf("first registered") })
+		t.Cleanup(func() { probe.Logf("last registered") })
+		probe.Logf("body")
 	},
 	"cleanup fails":  func(t *testing.T) { t.Cleanup(func() { t.Errorf("leaked") }) },
 	"cleanup panics": func(t *testing.T) { t.Cleanup(func() { panic("in cleanup") }) },
-	"fatal cleanup":  func(t *testing.T) { t.Cleanup(func() { ijon.Logf("cleaned up") }); t.Fatal("no") },
+	"fatal cleanup":  func(t *testing.T) { t.Cleanup(func() { probe.Logf("cleaned up") }); t.Fatal("no") },
 	"tempdir": func(t *testing.T) {
 		dir := t.TempDir()
 		_, err := os.Stat(lastDir)
-		ijon.Logf("fresh: %v, the last one is gone: %v", dir != lastDir, os.IsNotExist(err) || lastDir == "")
+		probe.Logf("fresh: %v, the last one is gone: %v", dir != lastDir, os.IsNotExist(err) || lastDir == "")
 		lastDir = dir
 	},
 	"setenv": func(t *testing.T) {
-		ijon.Logf("before: %q", os.Getenv("IJONGO_TEST_ROLE"))
+		probe.Logf("before: %q", os.Getenv("IJONGO_TEST_ROLE"))
 		t.Setenv("IJONGO_TEST_ROLE", "leader")
 	},
 	"context": func(t *testing.T) {
 		ctx := t.Context()
 		done := ctx.Done()
-		t.Cleanup(func() { <-done; ijon.Logf("context ended") })
+		t.Cleanup(func() { <-done; probe.Logf("context ended") })
 	},
-	"subtest":        func(t *testing.T) { t.Run("sub", func(t *testing.T) { ijon.Logf("in a subtest") }) },
+	"subtest":        func(t *testing.T) { t.Run("sub", func(t *testing.T) { probe.Logf("in a subtest") }) },
 	"subtest fails":  func(t *testing.T) { t.Run("sub", func(t *testing.T) { t.Fatal("below") }) },
 	"subtest panics": func(t *testing.T) { t.Run("sub", func(t *testing.T) { panic("below") }) },
 	"log":            func(t *testing.T) { t.Log("only talk") },
@@ -93,13 +93,13 @@ func FuzzTypes(f *testing.F) {
 	f.Add("s", true, 1, int8(2), int16(3), int32(4), int64(5), []byte("b"), uint(6), byte(7), uint16(8), uint32(9), uint64(10), float32(1.5), 2.5)
 	hook.Fuzz(f)(func(t *testing.T, s string, b bool, i int, i8 int8, i16 int16, r rune, i64 int64, p []byte,
 		u uint, u8 byte, u16 uint16, u32 uint32, u64 uint64, f32 float32, f64 float64) {
-		ijon.Logf("%s", fmt.Sprint(s, b, i, i8, i16, r, i64, p, u, u8, u16, u32, u64, f32, f64))
+		probe.Logf("%s", fmt.Sprint(s, b, i, i8, i16, r, i64, p, u, u8, u16, u32, u64, f32, f64))
 	})
 }
 
 // FuzzSlow plays schedules of which one in some hundred fails.
 func FuzzSlow(f *testing.F) {
-	ijon.Schedule(ijon.Layout{Header: 1, Record: 2, Kinds: []ijon.Kind{{Name: "tick", Weight: 3}, {Name: "crash", Weight: 1}}})
+	probe.Schedule(probe.Layout{Header: 1, Record: 2, Kinds: []probe.Kind{{Name: "tick", Weight: 3}, {Name: "crash", Weight: 1}}})
 	hook.Fuzz(f)(func(t *testing.T, data []byte) {
 		t.Cleanup(func() {})
 		if len(data) > 3 && data[0] == 7 && data[1] == 1 {
@@ -114,7 +114,7 @@ func FuzzEmpty(f *testing.F) {
 
 // FuzzPanicsBetweenRuns has a layout whose Nodes panics. The engine calls that while it makes an input.
 func FuzzPanicsBetweenRuns(f *testing.F) {
-	ijon.Schedule(ijon.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}}, Nodes: func([]byte) int { panic("no nodes") }})
-	length := ijon.Declare(ijon.VerbMax, "length")
-	hook.Fuzz(f)(func(t *testing.T, data []byte) { ijon.MaxInt(length, 0, int64(len(data))) })
+	probe.Schedule(probe.Layout{Record: 2, Kinds: []probe.Kind{{Name: "tick"}}, Nodes: func([]byte) int { panic("no nodes") }})
+	length := probe.Declare(probe.VerbMax, "length")
+	hook.Fuzz(f)(func(t *testing.T, data []byte) { probe.MaxInt(length, 0, int64(len(data))) })
 }
