@@ -52,7 +52,7 @@ func TestEnginesStayApart(t *testing.T) {
 		for _, spec := range file.Imports {
 			dir, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "github.com/ijongo/ijongo/")
 			other := partOf(dir)
-			playsBytes := other == ofBytes && (own == ofNodes || path.Dir(name) == "runtime/tool/hook")
+			playsBytes := other == ofBytes && (name == "runtime/nodes/fuzz.go" || path.Dir(name) == "runtime/tool/hook")
 			if ours && other != own && other != ofBoth && !playsBytes {
 				t.Errorf("%s imports %s, which is for %s (move what both need below runtime/internal/common)", name, dir, other)
 			}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
@@ -20,8 +21,8 @@ func struckOps(steps []course.Step) (ops []int) {
 	for _, s := range steps {
 		switch {
 		case s.IsCue():
-			isAfterStrike = s.Verb == course.When
-		case s.Verb == course.Do && isAfterStrike:
+			isAfterStrike = s.Verb == nemesis.When
+		case s.Verb == nemesis.Do && isAfterStrike:
 			ops = append(ops, s.Op)
 			isAfterStrike = false
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -19,7 +19,7 @@ func (c *Cluster[N, M]) Progress(ops ...string) {
 	if !c.mayDeclare("Progress") {
 		return
 	}
-	c.spec.Progress = true
+	c.spec.Checks.Progress = true
 	for _, name := range ops {
 		c.progressOps = append(c.progressOps, c.repeat(name))
 	}
@@ -36,14 +36,14 @@ func (c *Cluster[N, M]) Answers(ops ...string) {
 		c.refuse("c.Answers has no operation (name those that call env.Answer)")
 	}
 	together := ordered.Map(ops, c.repeat)
-	c.spec.Answered = append(c.spec.Answered, together...)
+	c.spec.Checks.Answered = append(c.spec.Checks.Answered, together...)
 	c.answerOps = append(c.answerOps, together)
 }
 
 // repeat lets the recovery call an operation, and returns its index.
 func (c *Cluster[N, M]) repeat(name string) int {
 	op := c.opNamed(name)
-	c.spec.Repeated = ordered.Add(c.spec.Repeated, op)
+	c.spec.Checks.Repeated = ordered.Add(c.spec.Checks.Repeated, op)
 	return op
 }
 
@@ -51,30 +51,30 @@ func (c *Cluster[N, M]) repeat(name string) int {
 // check could otherwise repair what another check is there to find.
 func (c *Cluster[N, M]) chooseFirstChecks() {
 	s := &c.spec
-	if len(s.Repeated) == 0 || c.mistake != nil {
+	if len(s.Checks.Repeated) == 0 || c.mistake != nil {
 		return
 	}
 	values := []string{"all"}
-	firsts := []*environment.Demands{nil}
-	add := func(value string, first environment.Demands) {
-		if slices.ContainsFunc(s.Repeated, func(op int) bool { return !slices.Contains(first.Repeated, op) }) {
+	firsts := []*check.Demands{nil}
+	add := func(value string, first check.Demands) {
+		if slices.ContainsFunc(s.Checks.Repeated, func(op int) bool { return !slices.Contains(first.Repeated, op) }) {
 			values = append(values, value)
 			firsts = append(firsts, &first)
 		}
 	}
 	// Streams, calls and deadlocks need goroutines.
-	if s.Durable || s.State != nil || len(s.Finally) > 0 || s.Quiet.Period > 0 || s.Goroutines {
-		add("idle", environment.Demands{})
+	if s.Checks.Durable || s.Checks.State != nil || len(s.Checks.Finally) > 0 || s.Checks.Quiet.Period > 0 || s.Goroutines {
+		add("idle", check.Demands{})
 	}
-	if s.Progress {
-		add("progress", environment.Demands{Progress: true, Repeated: c.progressOps})
+	if s.Checks.Progress {
+		add("progress", check.Demands{Progress: true, Repeated: c.progressOps})
 	}
 	for _, ops := range c.answerOps {
-		add("answers-"+s.Ops[ops[0]].Name, environment.Demands{Answered: ops, Repeated: ops})
+		add("answers-"+s.Ops[ops[0]].Name, check.Demands{Answered: ops, Repeated: ops})
 	}
 	if len(values) > 1 {
 		chosen := c.Choose(course.FirstPhaseSetting, values...)
-		s.First = firsts[max(slices.Index(values, chosen), 0)] // a setting of the user's with that name is refused
+		s.Checks.First = firsts[max(slices.Index(values, chosen), 0)] // a setting of the user's with that name is refused
 	}
 }
 
@@ -92,10 +92,10 @@ func (c *Cluster[N, M]) Returns(ops ...string) {
 	if !c.mayDeclare("Returns") {
 		return
 	}
-	c.spec.Returns = true
+	c.spec.Checks.Returns = true
 	c.allReturn = c.allReturn || len(ops) == 0
 	for _, name := range ops {
-		c.spec.Returning = append(c.spec.Returning, c.opNamed(name))
+		c.spec.Checks.Returning = append(c.spec.Checks.Returning, c.opNamed(name))
 	}
 }
 
@@ -103,7 +103,7 @@ func (c *Cluster[N, M]) Returns(ops ...string) {
 // decides. After a crash it may begin at any slot, and after [Env.Restored] it goes on from there.
 func (c *Cluster[N, M]) InOrder() {
 	if c.mayDeclare("InOrder") {
-		c.spec.InOrder = true
+		c.spec.Checks.InOrder = true
 	}
 }
 
@@ -111,8 +111,8 @@ func (c *Cluster[N, M]) InOrder() {
 // arguments, such as the empty entry of a new leader.
 func (c *Cluster[N, M]) OnlyProposed(except ...any) {
 	if c.mayDeclare("OnlyProposed") {
-		c.spec.OnlyProposed = true
-		c.spec.Unproposed = append(c.spec.Unproposed, except...)
+		c.spec.Checks.OnlyProposed = true
+		c.spec.Checks.Unproposed = append(c.spec.Checks.Unproposed, except...)
 	}
 }
 
@@ -125,7 +125,7 @@ func (c *Cluster[N, M]) Quiet(most int, period time.Duration) {
 	if most < 0 || period < time.Millisecond || period > scenario.MaxDuration {
 		c.refuse("c.Quiet(%d, %v) (write a number from 0 on, and a period from 1ms to %v)", most, period, scenario.MaxDuration)
 	}
-	c.spec.Quiet = environment.Quiet{Most: most, Period: period}
+	c.spec.Checks.Quiet = check.Quiet{Most: most, Period: period}
 }
 
 // Stops checks that a node leaves no goroutine. At the end of each run it calls stop for one node after the other, which
@@ -134,17 +134,17 @@ func (c *Cluster[N, M]) Stops(stop func(N)) {
 	if !c.mayDeclare("Stops") {
 		return
 	}
-	if c.spec.Stop != nil || stop == nil {
+	if c.spec.Checks.Stop != nil || stop == nil {
 		c.refuse("c.Stops needs one function (call it once, with a function that shuts down a node)")
 	}
-	c.spec.Stop = func(n any) { stop(n.(N)) }
+	c.spec.Checks.Stop = func(n any) { stop(n.(N)) }
 }
 
 // Durable checks that no decision is lost: once the faults have ended, every member gets each slot that any node
 // has decided. After a crash a node has to report its slots again, with [Env.Decide] or [Env.Restored].
 func (c *Cluster[N, M]) Durable() {
 	if c.mayDeclare("Durable") {
-		c.spec.Durable = true
+		c.spec.Checks.Durable = true
 	}
 }
 
@@ -154,10 +154,10 @@ func (c *Cluster[N, M]) Converge(state func(N) string) {
 	if !c.mayDeclare("Converge") {
 		return
 	}
-	if c.spec.State != nil || state == nil {
+	if c.spec.Checks.State != nil || state == nil {
 		c.refuse("c.Converge needs one function (call it once, with a function that returns the whole state)")
 	}
-	c.spec.State = func(n any) string { return state(n.(N)) }
+	c.spec.Checks.State = func(n any) string { return state(n.(N)) }
 }
 
 // Always checks a condition each time that a node has acted. The function gets only the nodes that are up, so a node's
@@ -165,14 +165,14 @@ func (c *Cluster[N, M]) Converge(state func(N) string) {
 // holds.
 func (c *Cluster[N, M]) Always(name string, holds func(up []N) error) {
 	if c.mayDeclare("Always") {
-		c.spec.Always = append(c.spec.Always, c.check(name, holds))
+		c.spec.Checks.Always = append(c.spec.Checks.Always, c.check(name, holds))
 	}
 }
 
 // Finally checks that a condition comes true once the faults and the requests have ended, and all nodes are back.
 func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
 	if c.mayDeclare("Finally") {
-		c.spec.Finally = append(c.spec.Finally, c.check(name, holds))
+		c.spec.Checks.Finally = append(c.spec.Checks.Finally, c.check(name, holds))
 	}
 }
 
@@ -184,7 +184,7 @@ func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
 // from a TCP connection. The time begins again when the node itself has a fault: it is down, paused or held, a callback
 // or its disk fails or is slow, or its clock drifts.
 func (c *Cluster[N, M]) WhileIsolated(name string, within time.Duration, holds func(n N) bool) {
-	c.addSilence("WhileIsolated", holds != nil, environment.SilenceCheck{
+	c.addSilence("WhileIsolated", holds != nil, check.Silence{
 		Name: name, Within: within, Holds: func(n any, _ int) bool { return holds(n.(N)) },
 	})
 }
@@ -192,19 +192,19 @@ func (c *Cluster[N, M]) WhileIsolated(name string, within time.Duration, holds f
 // WhileSilent is like [Cluster.WhileIsolated] for each single peer from which a node hears nothing, as for a failure
 // detector. A peer is also silent if it has nothing to send, or if only other nodes hear from it.
 func (c *Cluster[N, M]) WhileSilent(name string, within time.Duration, holds func(n N, peer int) bool) {
-	c.addSilence("WhileSilent", holds != nil, environment.SilenceCheck{
+	c.addSilence("WhileSilent", holds != nil, check.Silence{
 		Name: name, Within: within, EachPeer: true, Holds: func(n any, peer int) bool { return holds(n.(N), peer) },
 	})
 }
 
-func (c *Cluster[N, M]) addSilence(method string, hasFunction bool, check environment.SilenceCheck) {
+func (c *Cluster[N, M]) addSilence(method string, hasFunction bool, added check.Silence) {
 	if !c.mayDeclare(method) {
 		return
 	}
-	if check.Name == "" || !hasFunction || check.Within < time.Millisecond {
-		c.refuse("c.%s(%q, %v, ...) (give the check a name, a time from 1ms on, and a function)", method, check.Name, check.Within)
+	if added.Name == "" || !hasFunction || added.Within < time.Millisecond {
+		c.refuse("c.%s(%q, %v, ...) (give the check a name, a time from 1ms on, and a function)", method, added.Name, added.Within)
 	}
-	c.spec.Silences = append(c.spec.Silences, check)
+	c.spec.Checks.Silences = append(c.spec.Checks.Silences, added)
 }
 
 // Accepts checks that a healthy node does not call [Env.Reject] for an operation, even if a retry would succeed:
@@ -218,23 +218,23 @@ func (c *Cluster[N, M]) Accepts(op string, after time.Duration, should func(n N)
 	if !c.mayDeclare("Accepts") {
 		return
 	}
-	check := environment.AcceptCheck{Op: c.opNamed(op), After: after}
-	isRepeated := slices.ContainsFunc(c.spec.Accepts, func(other environment.AcceptCheck) bool { return other.Op == check.Op })
+	added := check.Acceptance{Op: c.opNamed(op), After: after}
+	isRepeated := slices.ContainsFunc(c.spec.Checks.Accepts, func(other check.Acceptance) bool { return other.Op == added.Op })
 	if isRepeated || after < time.Millisecond || after > maxTimeout {
 		c.refuse("c.Accepts(%q, %v, ...) (call it once for an operation, with a time from 1ms to %v)", op, after, maxTimeout)
 	}
 	if should != nil {
-		check.Should = func(n any) bool { return should(n.(N)) }
+		added.Should = func(n any) bool { return should(n.(N)) }
 	}
-	c.spec.Accepts = append(c.spec.Accepts, check)
+	c.spec.Checks.Accepts = append(c.spec.Checks.Accepts, added)
 }
 
-func (c *Cluster[N, M]) check(name string, holds func([]N) error) environment.Check {
+func (c *Cluster[N, M]) check(name string, holds func([]N) error) check.Condition {
 	if name == "" || holds == nil {
 		c.refuse("check %q (give each check a name and a function)", name)
 	}
 	var typed []N
-	return environment.Check{Name: name, Holds: func(up []any) error {
+	return check.Condition{Name: name, Holds: func(up []any) error {
 		typed = typed[:0]
 		for _, n := range up {
 			typed = append(typed, n.(N))

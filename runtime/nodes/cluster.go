@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -119,15 +120,15 @@ type Faults uint
 
 // The faults.
 const (
-	Loss        = Faults(course.Losses)      // without it, messages wait for the end of a partition or for a restart
-	Duplication = Faults(course.Duplicates)  // a message arrives twice
-	Reordering  = Faults(course.Reorderings) // a message overtakes another of the same sender and receiver
-	Partition   = Faults(course.Partitions)  // links are cut, in one direction or in both
-	Pause       = Faults(course.Pauses)      // a node or one of its goroutines does not run, while its clock does
-	Crash       = Faults(course.Crashes)     // a node loses its memory, and may lose what it has not synced
-	Drift       = Faults(course.Drift)       // a node's clock runs while the others stand still, which breaks leases
-	DiskError   = Faults(course.DiskErrors)  // writes and syncs in [Env.Dir] fail with EIO
-	Reset       = Faults(course.Resets)      // the TCP connections between two nodes break; see [Env.Connect]
+	Loss        = Faults(nemesis.Losses)      // without it, messages wait for the end of a partition or for a restart
+	Duplication = Faults(nemesis.Duplicates)  // a message arrives twice
+	Reordering  = Faults(nemesis.Reorderings) // a message overtakes another of the same sender and receiver
+	Partition   = Faults(nemesis.Partitions)  // links are cut, in one direction or in both
+	Pause       = Faults(nemesis.Pauses)      // a node or one of its goroutines does not run, while its clock does
+	Crash       = Faults(nemesis.Crashes)     // a node loses its memory, and may lose what it has not synced
+	Drift       = Faults(nemesis.Drift)       // a node's clock runs while the others stand still, which breaks leases
+	DiskError   = Faults(nemesis.DiskErrors)  // writes and syncs in [Env.Dir] fail with EIO
+	Reset       = Faults(nemesis.Resets)      // the TCP connections between two nodes break; see [Env.Connect]
 )
 
 // The bounds of a cluster's times. A scenario counts in milliseconds, and none of its times exceeds a day.
@@ -142,7 +143,7 @@ const (
 // describerOf adapts the user's function to package environment, which has no type parameters.
 func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.Describer {
 	return func(choose func(course.Setting) int) (*environment.Spec, error) {
-		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.DefaultFaults), Lies: Lies(course.DefaultLies), Timeout: time.Second, choose: choose}
+		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(nemesis.DefaultFaults), Lies: Lies(nemesis.DefaultLies), Timeout: time.Second, choose: choose}
 		describe(c)
 		c.setDefaultTimes()
 		c.validate()
@@ -189,14 +190,14 @@ func (c *Cluster[N, M]) validate() {
 		c.refuse("c.Window is %d (write a number of bytes, such as 65536)", c.Window)
 	case c.Mild.Count < 0 || c.Mild.Longest != 0 && (c.Mild.Longest < time.Millisecond || c.Mild.Longest > longestFault):
 		c.refuse("c.Mild has %d faults of %v (write a positive number, and a duration from 1ms to %v)", c.Mild.Count, c.Mild.Longest, longestFault)
-	case c.spec.Stop != nil && !c.Goroutines:
+	case c.spec.Checks.Stop != nil && !c.Goroutines:
 		c.refuse("c.Stops looks for goroutines (write c.Goroutines = true)")
-	case c.spec.Returns && !c.Goroutines:
+	case c.spec.Checks.Returns && !c.Goroutines:
 		c.refuse("c.Returns is for calls that block (write c.Goroutines = true)")
 	case c.LongestFault < time.Millisecond || c.LongestFault > longestFault:
 		c.refuse("c.LongestFault is %v (write a duration from 1ms to %v)", c.LongestFault, longestFault)
 	}
-	for _, s := range c.spec.Silences {
+	for _, s := range c.spec.Checks.Silences {
 		if s.Within >= c.LongestFault {
 			c.refuse("the check %q waits for %v, but a fault lasts at most %v (raise c.LongestFault)", s.Name, s.Within, c.LongestFault)
 		}
@@ -206,7 +207,7 @@ func (c *Cluster[N, M]) validate() {
 func (c *Cluster[N, M]) finishSpec() {
 	s := &c.spec
 	s.Nodes = c.Nodes
-	s.Faults = course.Faults(c.Faults)&^course.AllLies | course.Callbacks
+	s.Faults = nemesis.Faults(c.Faults)&^nemesis.AllLies | nemesis.Callbacks
 	s.Goroutines = c.Goroutines
 	s.Timeout = c.Timeout
 	s.Latency = c.Latency
@@ -225,7 +226,7 @@ func (c *Cluster[N, M]) finishSpec() {
 	s.Mild = environment.Mild{
 		Count:    cmp.Or(c.Mild.Count, 3),
 		Longest:  cmp.Or(c.Mild.Longest, c.Timeout/4).Truncate(time.Millisecond),
-		Faults:   course.Faults(cmp.Or(c.Mild.Faults, Loss|Duplication|Reordering|Partition|Pause)),
+		Faults:   nemesis.Faults(cmp.Or(c.Mild.Faults, Loss|Duplication|Reordering|Partition|Pause)),
 		IsStated: c.Mild != Mild{},
 	}
 	s.IsMessage = func(m any) bool {

@@ -55,7 +55,7 @@ func thriftyRuns[M any](t testing.TB, faults Faults, message M) (play func(event
 	if err != nil {
 		t.Fatal(err)
 	}
-	layout := h.Format.Layout()
+	layout := h.Layout
 	input := make([]byte, 1<<16)
 	mutate.NewRNG(1, 0, 0).Fill(input)
 	r := runner.New("FuzzThrifty", environment.New(h))

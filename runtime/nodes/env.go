@@ -88,35 +88,37 @@ func (t Timer) Stop() {
 
 // Decide reports that a slot of the replicated log has its final value. The run fails if any node has ever decided
 // another value for the slot. Values are compared by their content and type. Slots may have gaps, and come in any order.
-func (e *Env[M]) Decide(slot uint64, value any) { e.process.Decide(slot, value) }
+func (e *Env[M]) Decide(slot uint64, value any) { e.process.Statements.Decide(slot, value) }
 
 // Restored reports that the node has loaded a snapshot, which stands for all slots up to this one.
-func (e *Env[M]) Restored(slot uint64) { e.process.Restored(slot) }
+func (e *Env[M]) Restored(slot uint64) { e.process.Statements.Restored(slot) }
 
 // Agree reports a value that a key must have on all nodes and at all times:
 //
 //	env.Agree("the leader of term", term, leader)
-func (e *Env[M]) Agree(name string, key, value any) { e.process.Agree(name, key, value) }
+func (e *Env[M]) Agree(name string, key, value any) { e.process.Statements.Agree(name, key, value) }
 
 // Answer reports that a client gets the answer to a request. Slot is the place of a write in the log, or the latest
 // slot that a read has seen. The run fails if an answer with a later slot was given before the request was made.
 // A protocol that promises no such order passes 0 each time, and then needs another check, such as [Cluster.Answers].
 // Any node may answer, and the first response counts.
-func (e *Env[M]) Answer(request, slot uint64) { e.process.Answer(request, slot) }
+func (e *Env[M]) Answer(request, slot uint64) { e.process.Statements.Answer(request, slot) }
 
 // Wrote answers a request that has stored its ID under one key. Protocols without a single log use Wrote and
 // [Env.Read] in place of [Env.Answer]. A write without an answer may take effect at any later time, or never.
-func (e *Env[M]) Wrote(request uint64, key string) { e.process.Wrote(request, key) }
+func (e *Env[M]) Wrote(request uint64, key string) { e.process.Statements.Wrote(request, key) }
 
 // Read answers a request with the value of one key: the ID of a write, or 0 if there was none. The run fails if the
 // reads and writes of the key are not linearizable. A search in which no run has both is inconclusive.
-func (e *Env[M]) Read(request uint64, key string, value uint64) { e.process.Read(request, key, value) }
+func (e *Env[M]) Read(request uint64, key string, value uint64) {
+	e.process.Statements.Read(request, key, value)
+}
 
 // Reject reports that a client gets an error, such as "not the leader". The request may still take effect.
-func (e *Env[M]) Reject(request uint64) { e.process.Reject(request) }
+func (e *Env[M]) Reject(request uint64) { e.process.Statements.Reject(request) }
 
 // Proposed reports a value that nodes may decide; see [Cluster.OnlyProposed].
-func (e *Env[M]) Proposed(value any) { e.process.Proposed(value) }
+func (e *Env[M]) Proposed(value any) { e.process.Statements.Proposed(value) }
 
 // Violated ends the run with the failure of a check that the harness makes itself. It returns if -known accepts that:
 //

@@ -5,6 +5,7 @@ package nodes
 import (
 	"reflect"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/disk"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
@@ -13,7 +14,7 @@ import (
 // before, so sync what a start finds before acting on it. To store one value, append each version of it.
 type File[T any] struct {
 	process *environment.Process
-	file    *environment.File
+	file    *disk.File
 }
 
 // Open returns the node's file of the given name, which is empty at the node's first start:
@@ -24,20 +25,20 @@ type File[T any] struct {
 //		n.replay(r)
 //	}
 func Open[T, M any](env *Env[M], name string) *File[T] {
-	return &File[T]{process: env.process, file: env.process.Open(name)}
+	return &File[T]{process: env.process, file: env.process.Storage.Open(name)}
 }
 
 // Append adds a deep copy of a record.
-func (f *File[T]) Append(record T) { f.process.Append(f.file, record) }
+func (f *File[T]) Append(record T) { f.process.Storage.Append(f.file, record) }
 
 // Sync makes all records of the file survive a power cut. It takes time, during which the node's other goroutines run.
-func (f *File[T]) Sync() { f.process.Sync(f.file) }
+func (f *File[T]) Sync() { f.process.Storage.Sync(f.file) }
 
 // Records returns deep copies of the records, oldest first.
 func (f *File[T]) Records() []T {
 	records := make([]T, f.file.Len())
 	for i := range records {
-		switch r := f.process.Record(f.file, i).(type) {
+		switch r := f.process.Storage.Record(f.file, i).(type) {
 		case T:
 			records[i] = r
 		case nil: // T is an interface
@@ -51,4 +52,4 @@ func (f *File[T]) Records() []T {
 // Dir returns a directory for a library that opens its own files. It is empty at the node's first start. From this
 // call until the crash, all files that the node opens are on a simulated disk, which is slow and can lose what is not
 // synced. So call it at the beginning of each start. It needs Cluster.Goroutines.
-func (e *Env[M]) Dir() string { return e.process.Dir() }
+func (e *Env[M]) Dir() string { return e.process.Storage.Dir() }

@@ -3,6 +3,7 @@
 package nodes
 
 import (
+	"github.com/ijongo/ijongo/runtime/internal/bytes/search"
 	"os"
 	"testing"
 
@@ -28,5 +29,5 @@ func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 		worker.Refuse(f, err)
 	}
 	h.Calls = wire.ParseCalls(os.Getenv(wire.EnvCalls))
-	runner.Fuzz(f, environment.New(h))
+	runner.Fuzz(f, environment.New(h), search.New)
 }

@@ -84,7 +84,7 @@ func TestRequestsHideNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 			if v != nil {
-				got = v.Oracle
+				got = v.Check
 				break
 			}
 		}
@@ -196,7 +196,7 @@ func TestRunsGoPastKnownFailures(t *testing.T) {
 			}))
 			want := c.passed
 			if isKnown {
-				w.IsKnown = run.KnownBy(c.known)
+				w.Options.IsKnown = run.KnownBy(c.known)
 				want = c.passed + "; new"
 			}
 			var o run.Outcome

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 )
@@ -18,19 +19,19 @@ type Lies uint
 
 // The kinds of lie.
 const (
-	OffByOne        = Lies(course.OffByOne)        // a number is one more or one less
-	Zero            = Lies(course.Zero)            // a field has its zero value
-	Limit           = Lies(course.Limit)           // a number is the largest or the smallest of its type
-	EarlierValue    = Lies(course.EarlierValue)    // a field has a value from an earlier message
-	MissingPart     = Lies(course.MissingPart)     // a pointer or an interface is nil, or a list is empty
-	DroppedElement  = Lies(course.DroppedElement)  // a slice or a map lacks one element
-	RepeatedElement = Lies(course.RepeatedElement) // it has one twice
-	Silence         = Lies(course.Silence)         // a message is not sent
-	Replay          = Lies(course.Replays)         // a message of the liar is sent again, to any node
-	Forwarding      = Lies(course.Forwarding)      // a message that the liar has received is sent on
-	Twins           = Lies(course.Twins)           // a second instance of the liar has the same ID
-	OtherAuthor     = Lies(course.OtherAuthor)     // a message names another node as its author, but comes from the liar
-	Impersonation   = Lies(course.Impersonation)   // a message arrives as one of another node
+	OffByOne        = Lies(nemesis.OffByOne)        // a number is one more or one less
+	Zero            = Lies(nemesis.Zero)            // a field has its zero value
+	Limit           = Lies(nemesis.Limit)           // a number is the largest or the smallest of its type
+	EarlierValue    = Lies(nemesis.EarlierValue)    // a field has a value from an earlier message
+	MissingPart     = Lies(nemesis.MissingPart)     // a pointer or an interface is nil, or a list is empty
+	DroppedElement  = Lies(nemesis.DroppedElement)  // a slice or a map lacks one element
+	RepeatedElement = Lies(nemesis.RepeatedElement) // it has one twice
+	Silence         = Lies(nemesis.Silence)         // a message is not sent
+	Replay          = Lies(nemesis.Replays)         // a message of the liar is sent again, to any node
+	Forwarding      = Lies(nemesis.Forwarding)      // a message that the liar has received is sent on
+	Twins           = Lies(nemesis.Twins)           // a second instance of the liar has the same ID
+	OtherAuthor     = Lies(nemesis.OtherAuthor)     // a message names another node as its author, but comes from the liar
+	Impersonation   = Lies(nemesis.Impersonation)   // a message arrives as one of another node
 )
 
 // Sealed names, by a value of each, the types that a liar may copy or drop but never edits, such as signatures and
@@ -82,7 +83,7 @@ func (c *Cluster[N, M]) finishLiars() {
 		return
 	}
 	s.Tolerated = max(s.Tolerated, c.Liars)
-	s.Faults |= course.Faults(c.Lies) & course.AllLies
+	s.Faults |= nemesis.Faults(c.Lies) & nemesis.AllLies
 	if c.Sign != nil {
 		s.Sign = func(liar, m any) any {
 			if signed, ok := c.Sign(liar.(N), m.(M)); ok {

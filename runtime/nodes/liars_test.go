@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -300,7 +301,7 @@ func searchGossips(t *testing.T, runs int, lies Lies, isSigned bool, receive fun
 }
 
 func TestWhenALiarNamesAnotherAuthor(t *testing.T) {
-	const all = Lies(course.DefaultLies)
+	const all = Lies(nemesis.DefaultLies)
 	for _, test := range []struct {
 		name     string
 		use      probe.SenderUse // as an instrumented Receive reports it

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
@@ -527,7 +528,7 @@ func TestStreamsOfGoroutinesSurviveAllFaults(t *testing.T) {
 			s, _ := search.Course.Write(&w.Spec().Setup)
 			t.Fatalf("run %d: %v, %v\n%s", run, v, err, s.Format())
 		}
-		streamed += w.Tally.Streamed
+		streamed += w.Evidence().Streamed
 		if w.WasMild() {
 			mild++
 		}
@@ -555,7 +556,7 @@ func BenchmarkPacket(b *testing.B) {
 					return bouncer{env}
 				}
 			}))
-			steps := []course.Step{{Verb: course.Wait, Time: 500 * 50 * time.Millisecond}}
+			steps := []course.Step{{Verb: nemesis.Wait, Time: 500 * 50 * time.Millisecond}}
 			for b.Loop() {
 				if v, err := w.Lead(&course.Course{Pace: course.LeastPace(), Steps: steps}, idleGuide{}); v != nil || err != nil || w.Tally.Messages < 990 {
 					b.Fatal(v, err, w.Tally.Messages)

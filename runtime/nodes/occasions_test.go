@@ -11,7 +11,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -29,11 +29,11 @@ func searchOccasions[N Node[M], M any](t *testing.T, describe func(*Cluster[N, M
 		}
 		if v != nil {
 			s, _ := search.Course.Write(&w.Spec().Setup)
-			t.Logf("%s\n%s", v.Detail, s.Format())
-			return ijon.ViolationKey(v.Oracle, v.State), applied
+			t.Logf("%s\n%s", v.Text, s.Format())
+			return ijon.ViolationKey(v.Check, v.State), applied
 		}
-		for _, o := range w.Tally.Occasions {
-			if o.Progress == environment.Applied {
+		for _, o := range w.Evidence().Occasions {
+			if o.Nearness == check.Applied {
 				applied++
 			}
 		}

@@ -46,7 +46,7 @@ func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
 func (c *Cluster[N, M]) finishOps() {
 	for index, op := range c.spec.Ops {
 		if c.allReturn {
-			c.spec.Returning = append(c.spec.Returning, index)
+			c.spec.Checks.Returning = append(c.spec.Checks.Returning, index)
 		}
 		if op.On&^course.AllOf(min(max(c.Nodes, 0), course.MaxNodes)) != 0 {
 			c.refuse("%s is limited to %v, but there are %d nodes (write numbers from 0 to %d in nodes.On)", op.Name, op.On, c.Nodes, c.Nodes-1)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -34,10 +35,10 @@ func TestTriggersOnRepeatedSamples(t *testing.T) {
 	second := course.Only(1)
 	when := func(nth int, becomes bool) course.Step {
 		trigger := course.Trigger{Name: "steady.level", Value: "low", Nth: nth, Becomes: becomes}
-		return course.Step{Verb: course.When, Nodes: second, Trigger: trigger}
+		return course.Step{Verb: nemesis.When, Nodes: second, Trigger: trigger}
 	}
-	wait := course.Step{Verb: course.Wait, Time: 2 * period}
-	restart := course.Step{Verb: course.Kill, Nodes: second, Crash: course.Crash{Restart: true}}
+	wait := course.Step{Verb: nemesis.Wait, Time: 2 * period}
+	restart := course.Step{Verb: nemesis.Kill, Nodes: second, Crash: course.Crash{Restart: true}}
 	for _, tt := range []struct {
 		name  string
 		steps []course.Step

@@ -88,7 +88,7 @@ func diaryPlayer(t *testing.T, edited bool, set string) (ijon.Layout, func(input
 		t.Fatal(err)
 	}
 	n := runner.New("FuzzDiary", environment.New(h))
-	return h.Format.Layout(), func(input string) (r translated) {
+	return h.Layout, func(input string) (r translated) {
 		probe.Trace(func(line string) { r.timeline = append(r.timeline, strings.TrimSpace(line)) })
 		defer probe.Trace(nil)
 		r.header, r.Played, err = n.Read([]byte(input))

@@ -49,7 +49,7 @@ func (e *Env[M]) HangUp(peer int, closeSession func() error, ends ...error) erro
 func (s *Stream) AllowLoss() { s.end.AllowLoss() }
 
 // TimeoutIs names the library's error for a timeout, if that has no method Timeout as a [net.Error] has.
-func (s *Stream) TimeoutIs(err error) { s.end.Timeout = err }
+func (s *Stream) TimeoutIs(err error) { s.end.TimeoutIs(err) }
 
 // Read reads from the library's stream.
 func (s *Stream) Read(b []byte) (int, error) { return s.end.Read(s.raw, b) }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
@@ -163,7 +164,7 @@ func TestManyRunsHaveNoStrike(t *testing.T) {
 	x := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: "chains"})
 	plain := 0
 	for range 400 {
-		if !slices.ContainsFunc(x.run(1).Course.Steps, func(s course.Step) bool { return s.Verb == course.When }) {
+		if !slices.ContainsFunc(x.run(1).Course.Steps, func(s course.Step) bool { return s.Verb == nemesis.When }) {
 			plain++
 		}
 	}
@@ -190,10 +191,10 @@ func TestSearchGoesOnFromItsCorpus(t *testing.T) {
 
 func TestRedrawnRunsAreShortAndAlike(t *testing.T) {
 	x := newClimb(t, wire.Config{})
-	x.Search = strike.NewLike(x.world, &course.Course{Steps: []course.Step{{Verb: course.When, Trigger: course.Trigger{Name: "opens"}}, {Verb: course.Do}}}, 20)
+	x.Search = strike.NewLike(x.world, &course.Course{Steps: []course.Step{{Verb: nemesis.When, Trigger: course.Trigger{Name: "opens"}}, {Verb: nemesis.Do}}}, 20)
 	for range 100 {
 		for i, s := range x.run(1).Course.Steps {
-			if i > 30 || s.Verb == course.Advance || s.Verb == course.When && s.Trigger.Name != "opens" {
+			if i > 30 || s.Verb == nemesis.Advance || s.Verb == nemesis.When && s.Trigger.Name != "opens" {
 				t.Fatalf("step %d is %+v", i, s)
 			}
 		}

@@ -28,7 +28,7 @@ import (
 // TempDir and ArtifactDir lie in [Env.Dir]. Setenv and Chdir are mistakes, because they would act on all nodes.
 func (e *Env[M]) T() testing.TB {
 	if e.t == nil {
-		e.process.UsesTest()
+		e.process.Test.UsesTest()
 		e.t = &nodeT{process: e.process, helpers: map[string]bool{}}
 	}
 	return e.t
@@ -78,12 +78,12 @@ func (t *nodeT) fail(text string) {
 	t.failed = true
 	f := t.caller(true)
 	function := crash.Frame{Func: f.Function}.Short()
-	t.process.FailTest(function, fmt.Sprintf("%s:%d: %s", path.Base(f.File), f.Line, strings.TrimSpace(text)))
+	t.process.Test.FailTest(function, fmt.Sprintf("%s:%d: %s", path.Base(f.File), f.Line, strings.TrimSpace(text)))
 }
 
 func (t *nodeT) failNow(text string) {
 	t.fail(text)
-	t.process.LeaveTest()
+	t.process.Test.LeaveTest()
 }
 
 func (t *nodeT) Helper()                           { t.helpers[t.caller(false).Function] = true }
@@ -102,8 +102,8 @@ func (t *nodeT) Skip(args ...any) {
 
 func (t *nodeT) SkipNow() {
 	t.skipped = true
-	t.process.Skip()
-	t.process.LeaveTest()
+	t.process.Test.Skip()
+	t.process.Test.LeaveTest()
 }
 
 func (t *nodeT) Skipf(format string, args ...any) { t.Skip(fmt.Sprintf(format, args...)) }
@@ -113,13 +113,13 @@ func (t *nodeT) Log(args ...any) { t.Logf(strings.Repeat("%v ", len(args)), args
 
 func (t *nodeT) Logf(format string, args ...any) {
 	if probe.Tracing() {
-		probe.Run{}.KeepRandom(func() { t.process.Log(strings.TrimSpace(fmt.Sprintf(format, args...))) })
+		probe.Run{}.KeepRandom(func() { t.process.Test.Log(strings.TrimSpace(fmt.Sprintf(format, args...))) })
 	}
 }
 
 func (t *nodeT) Write(text []byte) (int, error) {
 	if probe.Tracing() {
-		t.process.Print(string(text))
+		t.process.Test.Print(string(text))
 	}
 	return len(text), nil
 }
@@ -137,11 +137,11 @@ func (t *nodeT) Attr(key, value string) {
 
 func (t *nodeT) Output() io.Writer        { return t }
 func (t *nodeT) Name() string             { return Name(t.process.ID()) }
-func (t *nodeT) Context() context.Context { return t.process.Context() }
+func (t *nodeT) Context() context.Context { return t.process.Test.Context() }
 
 func (t *nodeT) Cleanup(f func()) {
 	registered := callers()
-	t.process.Cleanup(func() { t.cleanUp(f, registered) })
+	t.process.Test.Cleanup(func() { t.cleanUp(f, registered) })
 }
 
 func (t *nodeT) cleanUp(f func(), registered []uintptr) {
@@ -157,7 +157,7 @@ func (t *nodeT) ArtifactDir() string {
 }
 
 func (t *nodeT) TempDir() string {
-	dir, err := os.MkdirTemp(t.process.Dir(), "")
+	dir, err := os.MkdirTemp(t.process.Storage.Dir(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

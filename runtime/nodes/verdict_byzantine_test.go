@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -206,17 +206,17 @@ func must[T any](value T, err error) T {
 
 // search returns the first violation, and the numbers of lies and of those that were accepted. Each run also has to
 // replay from the text of its scenario.
-func (s bftSetup) search(t *testing.T, seed uint64, runs int) (v sim.Violation, lies, accepted int) {
+func (s bftSetup) search(t *testing.T, seed uint64, runs int) (v run.Failure, lies, accepted int) {
 	w := newWorld(t, s.describer())
 	replayer := newWorld(t, s.describer())
 	search := strike.New(w, wire.Config{Seed: seed, Steer: wire.SteerOn})
 	for run := range runs {
 		violation := must(search.Run())
-		lies += len(w.Tally.Lies)
-		accepted += len(w.Tally.Accepted)
+		lies += len(w.Tally.Liars.Lies)
+		accepted += len(w.Tally.Liars.Accepted)
 		if violation != nil || run%8 == 0 {
 			written, _ := search.Course.Write(&w.Spec().Setup)
-			c, _, mistake := replayer.Read(must(scenario.Parse(written.Format())), &w.Spec().Setup, replayer.States)
+			c, _, mistake := replayer.Harness.Read(must(scenario.Parse(written.Format())), &w.Spec().Setup, replayer.Learned.States)
 			if mistake != nil {
 				t.Fatalf("%v in\n%s", mistake, written.Format())
 			}
@@ -254,8 +254,8 @@ func TestVerdictWithLiars(t *testing.T) {
 		for i := range *draws {
 			t.Run(fmt.Sprint(test.name, "/", i), func(t *testing.T) {
 				v, lies, accepted := test.search(t, testseed.Of(uint64(i)), test.runs)
-				if v.Oracle != test.wants {
-					t.Errorf("got %q (%s), want %q", v.Oracle, v.Detail, test.wants)
+				if v.Check != test.wants {
+					t.Errorf("got %q (%s), want %q", v.Check, v.Text, test.wants)
 				}
 				if test.wants == "" && (accepted == 0 || accepted == lies) {
 					t.Errorf("%d of %d lies were accepted, so the pass says little", accepted, lies)

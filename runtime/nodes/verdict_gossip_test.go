@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 )
 
 // A counter as a CRDT: each node counts its own additions, and gossips all counts that it knows.
@@ -30,10 +30,10 @@ var gossipFamily = family{
 		})
 	}),
 	bugs: []bug{
-		{missingSync, "no addition is lost", Crash, []course.Verb{course.Kill}},
-		{noRetransmission, "all replicas converge", Loss | Crash, []course.Verb{course.Lose}},
+		{missingSync, "no addition is lost", Crash, []nemesis.Verb{nemesis.Kill}},
+		{noRetransmission, "all replicas converge", Loss | Crash, []nemesis.Verb{nemesis.Lose}},
 		{name: needsAllNodes, check: "all replicas converge"},
-		{name: evictsForEver, check: "all replicas converge", shownBy: []course.Verb{course.Partition}},
+		{name: evictsForEver, check: "all replicas converge", shownBy: []nemesis.Verb{nemesis.Partition}},
 	},
 }
 

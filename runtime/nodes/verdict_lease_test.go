@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -20,10 +21,10 @@ var leaseFamily = family{
 		c.Always("one holder", hasOneHolder)
 	}),
 	bugs: []bug{
-		{trustsClocks, "one holder", Drift, []course.Verb{course.Advance}},
-		{countsTicks, "one holder", Pause, []course.Verb{course.Pause}},
+		{trustsClocks, "one holder", Drift, []nemesis.Verb{nemesis.Advance}},
+		{countsTicks, "one holder", Pause, []nemesis.Verb{nemesis.Pause}},
 		{name: ignoresDelay, check: "one holder"},
-		{missingSync, "all nodes agree", Crash, []course.Verb{course.Kill}},
+		{missingSync, "all nodes agree", Crash, []nemesis.Verb{nemesis.Kill}},
 	},
 }
 

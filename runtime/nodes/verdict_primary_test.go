@@ -2,7 +2,7 @@
 
 package nodes
 
-import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
+import "github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 
 // Node 0 sends its values to the backups, and relies on the links for all else.
 var streamFamily = family{
@@ -15,9 +15,9 @@ var streamFamily = family{
 		c.Durable()
 	}),
 	bugs: []bug{
-		{noRetransmission, "all nodes decide the same", Loss, []course.Verb{course.Lose, course.Block, course.Partition}},
-		{noDeduplication, "all nodes decide the same", Duplication, []course.Verb{course.Duplicate}},
-		{assumesOrder, "all nodes decide the same", Reordering, []course.Verb{course.Reorder, course.Postpone}},
+		{noRetransmission, "all nodes decide the same", Loss, []nemesis.Verb{nemesis.Lose, nemesis.Block, nemesis.Partition}},
+		{noDeduplication, "all nodes decide the same", Duplication, []nemesis.Verb{nemesis.Duplicate}},
+		{assumesOrder, "all nodes decide the same", Reordering, []nemesis.Verb{nemesis.Reorder, nemesis.Postpone}},
 	},
 }
 
@@ -50,11 +50,11 @@ var primaryFamily = family{
 		c.Durable()
 	}),
 	bugs: []bug{
-		{missingSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
-		{sendBeforeSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
-		{trustsRecords, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
-		{noRetransmission, "every member makes progress", Loss | Reordering | Crash, []course.Verb{course.Lose}},
-		{skipsDecision, "no decision is lost", Loss | Reordering | Crash, []course.Verb{course.Lose}},
+		{missingSync, "all nodes decide the same", Crash, []nemesis.Verb{nemesis.Kill}},
+		{sendBeforeSync, "all nodes decide the same", Crash, []nemesis.Verb{nemesis.Kill}},
+		{trustsRecords, "all nodes decide the same", Crash, []nemesis.Verb{nemesis.Kill}},
+		{noRetransmission, "every member makes progress", Loss | Reordering | Crash, []nemesis.Verb{nemesis.Lose}},
+		{skipsDecision, "no decision is lost", Loss | Reordering | Crash, []nemesis.Verb{nemesis.Lose}},
 		{name: ignoresRequests, check: "requests are answered"},
 	},
 }

@@ -2,7 +2,10 @@
 
 package nodes
 
-import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
+import (
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
 
 // The registers of Attiya, Bar-Noy and Dolev: a request asks a quorum for the newest version, and then stores one.
 var registerFamily = family{
@@ -19,7 +22,7 @@ var registerFamily = family{
 		{name: missingSync, check: "the history is linearizable", needs: Crash},
 		{name: smallQuorum, check: "the history is linearizable"},
 		{name: noWriteBack, check: "the history is linearizable"},
-		{name: localRead, check: "the history is linearizable", shownBy: []course.Verb{course.Deliver, course.Hold}},
+		{name: localRead, check: "the history is linearizable", shownBy: []nemesis.Verb{nemesis.Deliver, nemesis.Hold}},
 		{name: needsAllNodes, check: "requests are answered"},
 		{name: staysBusy, check: "requests are answered", needs: Loss | Crash},
 	},

@@ -9,11 +9,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -48,9 +49,9 @@ type family struct {
 // A bug is a wrong line of a protocol, or a fault that the protocol does not survive.
 type bug struct {
 	name    bugName
-	check   string        // that it violates
-	needs   Faults        // it does no harm if c.Faults has none of these
-	shownBy []course.Verb // it shows in calm runs with any one of these verbs, and not without
+	check   string         // that it violates
+	needs   Faults         // it does no harm if c.Faults has none of these
+	shownBy []nemesis.Verb // it shows in calm runs with any one of these verbs, and not without
 }
 
 type bugName string
@@ -78,7 +79,7 @@ const (
 	evictsForEver    bugName = "evicts for ever"
 )
 
-const everyFault = Faults(course.DefaultFaults)
+const everyFault = Faults(nemesis.DefaultFaults)
 
 // A variant is one protocol of a family.
 type variant struct {
@@ -130,18 +131,18 @@ func harnessOf[N Node[M], M any](describe func(*Cluster[N, M], variant)) func(va
 }
 
 // calmVerbs make requests, let time pass and end faults.
-var calmVerbs = []course.Verb{course.Do, course.Wait, course.Heal, course.Release, course.Resume, course.Start}
+var calmVerbs = []nemesis.Verb{nemesis.Do, nemesis.Wait, nemesis.Heal, nemesis.Release, nemesis.Resume, nemesis.Start}
 
 // search plays random inputs as the engine draws them, and returns the first violation.
 // If there are verbs, the runs have no other steps, and no node stays away.
-func (f family) search(t *testing.T, v variant, runs int, verbs ...course.Verb) *sim.Violation {
+func (f family) search(t *testing.T, v variant, runs int, verbs ...nemesis.Verb) *run.Failure {
 	t.Helper()
 	h, err := environment.NewHarness(f.describe(v), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := environment.New(h)
-	layout := h.Format.Layout()
+	layout := h.Layout
 	buffer := make([]byte, 0, 4096)
 	maker := mutate.New(mutate.NewRNG(v.seed, 1, 0), layout, cap(buffer), mutate.Vocabulary{})
 	for run := range runs {
@@ -149,13 +150,13 @@ func (f family) search(t *testing.T, v variant, runs int, verbs ...course.Verb) 
 		if verbs != nil {
 			input = keepVerbs(t, h, input, verbs)
 		}
-		violation, err := w.Run(input)
+		violation, err := w.PlayBytes(input)
 		switch {
 		case err != nil:
 			t.Fatal(err)
 		case violation != nil:
 			t.Logf("run %d: %v", run, violation)
-			if again, err := environment.New(h).Run(input); again == nil || *again != *violation {
+			if again, err := environment.New(h).PlayBytes(input); again == nil || *again != *violation {
 				t.Errorf("a new world gives %v, %v", again, err)
 			}
 			return violation
@@ -166,16 +167,17 @@ func (f family) search(t *testing.T, v variant, runs int, verbs ...course.Verb) 
 	return nil
 }
 
-func keepVerbs(t *testing.T, h *environment.Harness, input []byte, verbs []course.Verb) []byte {
-	header := make(course.Header, h.Format.Config)
+func keepVerbs(t *testing.T, h *environment.Harness, input []byte, verbs []nemesis.Verb) []byte {
+	header := h.HeaderOf(nil)
 	spec, err := h.SpecOf(header)
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept := h.Format.Header(h.Format.Seed(input), header...)
-	for i := range h.Format.Events(input) {
-		if e := h.Format.Event(input, i); slices.Contains(verbs, h.Decode(e, &spec.Setup).Verb) {
-			kept = h.Format.Append(kept, e)
+	kept := header.Input(course.SeedOf(input))
+	for e := range slices.Chunk(input[h.Layout.Header:], h.Layout.Record) {
+		event := course.Event{Kind: int(e[0]) % len(h.Layout.Kinds), A: e[1], B: e[2], C: e[3]}
+		if slices.Contains(verbs, h.Decode(event, &spec.Setup).Verb) {
+			kept = append(kept, e...)
 		}
 	}
 	return kept
@@ -212,8 +214,8 @@ func TestVerdictOfDrawnRuns(t *testing.T) {
 				if b.name == noBug {
 					runs = runsToPass
 				}
-				if got := f.searchDrawn(t, v, runs); got.Oracle != b.check && !f.showsAsLoss(b, got.Oracle) {
-					t.Errorf("got %q (%s), want %q", got.Oracle, got.Detail, b.check)
+				if got := f.searchDrawn(t, v, runs); got.Check != b.check && !f.showsAsLoss(b, got.Check) {
+					t.Errorf("got %q (%s), want %q", got.Check, got.Text, b.check)
 				}
 			})
 		}
@@ -226,7 +228,7 @@ func (f family) showsAsLoss(b bug, check string) bool {
 }
 
 // searchDrawn returns the first violation of the search of package strike, or an empty one.
-func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
+func (f family) searchDrawn(t *testing.T, v variant, runs int) run.Failure {
 	search := strike.New(newWorld(t, f.describe(v)), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
 	for range runs {
 		violation, err := search.Run()
@@ -237,7 +239,7 @@ func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
 			return *violation
 		}
 	}
-	return sim.Violation{}
+	return run.Failure{}
 }
 
 // newWorld skips the test if its nodes have goroutines, and the build lacks their scheduler.
@@ -261,9 +263,9 @@ func TestVerdictOnBugs(t *testing.T) {
 }
 
 func (f family) testBug(t *testing.T, b bug, v variant) {
-	find := func(verbs ...course.Verb) {
+	find := func(verbs ...nemesis.Verb) {
 		got := f.search(t, v, runsToFind, verbs...)
-		if got == nil || got.Oracle != b.check {
+		if got == nil || got.Check != b.check {
 			t.Errorf("with the verbs %v: got %v, want a violation of %q", verbs, got, b.check)
 		}
 	}
@@ -289,7 +291,7 @@ func TestVerdictsNeedEveryVerb(t *testing.T) {
 		}
 	}
 	// The verbs after Do are not in byte inputs. The bugs of drawnFamilies need them.
-	for verb := course.Wait; verb <= course.Do; verb++ {
+	for verb := nemesis.Wait; verb <= nemesis.Do; verb++ {
 		if !slices.Contains(needed, verb) {
 			t.Errorf("no bug needs verb %d", verb)
 		}

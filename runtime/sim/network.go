@@ -2,7 +2,10 @@
 
 package sim
 
-import "github.com/ijongo/ijongo/runtime/internal/common/narrate"
+import (
+	"github.com/ijongo/ijongo/runtime/internal/common/fifo"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+)
 
 // MaxNodes bounds the nodes of a network.
 const MaxNodes = 16
@@ -14,7 +17,7 @@ const MaxQueue = 64
 // from*n + to.
 type Network struct {
 	n        int
-	queues   []queue          // n*n of them, or more
+	queues   []fifo.Queue     // n*n of them, or more
 	cut      [MaxNodes]uint32 // cut[from] has bit to if the link is cut
 	inFlight int
 	extra    int // the capacity of a link beyond MaxQueue
@@ -34,7 +37,7 @@ func (w *Network) Reset(n int) {
 func (w *Network) size(n int) {
 	w.n = n
 	for len(w.queues) < n*n {
-		w.queues = append(w.queues, queue{})
+		w.queues = append(w.queues, fifo.Queue{})
 	}
 }
 
@@ -46,8 +49,8 @@ func (w *Network) CopyFrom(src *Network, clone func(any) any) {
 	w.extra = src.extra
 	for l := 0; l < src.n*src.n; l++ {
 		from, to := &src.queues[l], &w.queues[l]
-		for _, msg := range from.msgs[from.head:] {
-			to.msgs = append(to.msgs, clone(msg))
+		for _, msg := range from.All() {
+			to.Push(clone(msg))
 		}
 	}
 }
@@ -61,7 +64,7 @@ func (w *Network) Send(from, to int, msg any) bool {
 		}
 		return false
 	}
-	w.queues[from*w.n+to].push(msg)
+	w.queues[from*w.n+to].Push(msg)
 	w.inFlight++
 	return true
 }
@@ -69,21 +72,20 @@ func (w *Network) Send(from, to int, msg any) bool {
 // Accepts reports whether Send would accept a message, so that a harness need not copy
 // one that would be dropped.
 func (w *Network) Accepts(from, to int) bool {
-	return !w.Cut(from, to) && w.queues[from*w.n+to].len() < MaxQueue+w.extra
+	return !w.Cut(from, to) && w.queues[from*w.n+to].Len() < MaxQueue+w.extra
 }
 
 // InFlight returns the number of queued messages.
 func (w *Network) InFlight() int { return w.inFlight }
 
 // Waiting returns the number of messages queued on a link.
-func (w *Network) Waiting(from, to int) int { return w.queues[from*w.n+to].len() }
+func (w *Network) Waiting(from, to int) int { return w.queues[from*w.n+to].Len() }
 
 // Visit calls f for each queued message, link by link, oldest first.
 func (w *Network) Visit(f func(from, to int, msg any)) {
 	for l := 0; l < w.n*w.n; l++ {
-		q := &w.queues[l]
-		for i := q.head; i < len(q.msgs); i++ {
-			f(l/w.n, l%w.n, q.msgs[i])
+		for _, msg := range w.queues[l].All() {
+			f(l/w.n, l%w.n, msg)
 		}
 	}
 }
@@ -101,7 +103,7 @@ func (w *Network) find(a int, open bool) int {
 	}
 	links := w.n * w.n
 	for i, l := 0, a%links; i < links; i++ {
-		if w.queues[l].len() > 0 && !(open && w.Cut(l/w.n, l%w.n)) {
+		if w.queues[l].Len() > 0 && !(open && w.Cut(l/w.n, l%w.n)) {
 			return l
 		}
 		if l++; l == links {
@@ -116,8 +118,8 @@ func (w *Network) Link(link int) (from, to int) { return link / w.n, link % w.n 
 
 // First returns the first message of a link, which stays there, or nil.
 func (w *Network) First(from, to int) any {
-	if q := &w.queues[from*w.n+to]; q.len() > 0 {
-		return q.msgs[q.head]
+	if q := &w.queues[from*w.n+to]; q.Len() > 0 {
+		return q.All()[0]
 	}
 	return nil
 }
@@ -126,37 +128,38 @@ func (w *Network) First(from, to int) any {
 // returns nil if there is none.
 func (w *Network) Take(link int) any {
 	q := &w.queues[link]
-	if q.len() == 0 {
+	if q.Len() == 0 {
 		return nil
 	}
 	if narrate.On() {
 		w.traceFirst(narrate.Take, link)
 	}
 	w.inFlight--
-	return q.pop()
+	return q.Pop()
 }
 
 // Duplicate puts clone(the first message of a link) after the last one.
 func (w *Network) Duplicate(link int, clone func(any) any) {
 	q := &w.queues[link]
-	if n := q.len(); n == 0 || n >= MaxQueue+w.extra {
+	if n := q.Len(); n == 0 || n >= MaxQueue+w.extra {
 		return
 	}
 	if narrate.On() {
 		w.traceFirst(narrate.Duplicate, link)
 	}
-	q.push(clone(q.msgs[q.head]))
+	q.Push(clone(q.All()[0]))
 	w.inFlight++
 }
 
 // Reorder moves the first message of a link back, after the next k.
 func (w *Network) Reorder(link, k int) {
 	q := &w.queues[link]
-	if narrate.On() && q.len() > 1 && k > 0 {
+	if narrate.On() && q.Len() > 1 && k > 0 {
 		w.traceFirst(narrate.Reorder, link)
 	}
-	for i := q.head; i+1 < len(q.msgs) && k > 0; i, k = i+1, k-1 {
-		q.msgs[i], q.msgs[i+1] = q.msgs[i+1], q.msgs[i]
+	msgs := q.All()
+	for i := 0; i+1 < len(msgs) && k > 0; i, k = i+1, k-1 {
+		msgs[i], msgs[i+1] = msgs[i+1], msgs[i]
 	}
 }
 
@@ -195,38 +198,7 @@ func (w *Network) Clear() {
 
 func (w *Network) empty() {
 	for l := 0; l < w.n*w.n; l++ {
-		w.queues[l].clear()
+		w.queues[l].Clear()
 	}
 	w.inFlight = 0
-}
-
-// A queue is a first-in, first-out list that reuses its memory.
-type queue struct {
-	msgs []any
-	head int
-}
-
-func (q *queue) len() int { return len(q.msgs) - q.head }
-
-func (q *queue) push(msg any) {
-	if q.head > 0 && len(q.msgs) == cap(q.msgs) {
-		n := copy(q.msgs, q.msgs[q.head:])
-		clear(q.msgs[n:]) // or else these would keep their messages alive after the run
-		q.msgs, q.head = q.msgs[:n], 0
-	}
-	q.msgs = append(q.msgs, msg)
-}
-
-func (q *queue) pop() any {
-	msg := q.msgs[q.head]
-	q.msgs[q.head] = nil
-	if q.head++; q.head == len(q.msgs) {
-		q.clear()
-	}
-	return msg
-}
-
-func (q *queue) clear() {
-	clear(q.msgs[q.head:])
-	q.msgs, q.head = q.msgs[:0], 0
 }

@@ -160,20 +160,3 @@ func TestCopyFrom(t *testing.T) {
 		t.Errorf("the original has %q, want %q", got, want)
 	}
 }
-
-// TestQueueForgetsMessages takes some messages early, so that the others move to the front of the queue's memory.
-func TestQueueForgetsMessages(t *testing.T) {
-	q := queue{msgs: make([]any, 0, 4)}
-	for i := range 4 {
-		q.push(i)
-	}
-	q.pop()
-	q.pop()
-	q.push(4)
-	q.clear()
-	for _, msg := range q.msgs[:cap(q.msgs)] {
-		if msg != nil {
-			t.Errorf("an empty queue keeps message %v alive", msg)
-		}
-	}
-}

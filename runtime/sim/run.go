@@ -93,7 +93,7 @@ func (p *Player) Play(data []byte) *Violation {
 	n := p.format.Events(data)
 	for i := first; i < n; i++ {
 		e := p.format.Event(data, i)
-		if p.traces() {
+		if ijon.Tracing() {
 			p.traceEvent(i, e)
 		}
 		v := p.harness.Play(e)
@@ -106,7 +106,7 @@ func (p *Player) Play(data []byte) *Violation {
 	if probe.Hasty() {
 		return nil
 	}
-	if p.traces() {
+	if ijon.Tracing() {
 		traceQuiet(n)
 	}
 	v := p.harness.Settle()

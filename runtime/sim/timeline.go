@@ -7,15 +7,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 )
 
-// traces reports whether the player has to name the events in a timeline.
-func (p *Player) traces() bool {
-	if !ijon.Tracing() {
-		return false
-	}
-	_, namesItself := p.harness.(narrate.Captioner)
-	return !namesItself
-}
-
 // traceEvent begins event i in the timeline.
 func (p *Player) traceEvent(i int, e Event) {
 	name := p.format.Kinds[e.Kind].Name
@@ -48,5 +39,5 @@ func (p *Player) picked(e Event) int {
 func (w *Network) traceFirst(a narrate.Action, link int) {
 	from, to := w.Link(link)
 	q := &w.queues[link]
-	narrate.Message(a, w.n, from, to, q.msgs[q.head])
+	narrate.Message(a, w.n, from, to, q.All()[0])
 }

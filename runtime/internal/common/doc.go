@@ -5,9 +5,11 @@
 //
 // These say what a process does, and what can happen to it:
 //
-//	abi    the interface of the simulator, with its kinds of fault, delay and wait
-//	fault  the table of all that a step of a scenario can do
-//	waits  which goroutines are stuck, and for whom they wait
+//	abi      the interface of the simulator, with its kinds of fault, delay and wait
+//	fault    the table of all that a step can do to a cluster
+//	nemesis  the same for nodes
+//	fifo     the queue of the messages on a link
+//	waits    which goroutines are stuck, and for whom they wait
 //
 // These judge a run:
 //

@@ -2,7 +2,11 @@
 // package nodes: instances of a library in one process, with a simulated network, clock and disk.
 //
 //	course       describes a run as a list of events, and converts it to and from a scenario
-//	environment  plays a course: all that lies outside a node, and the checks
+//	environment  plays a course, with all that lies outside a node
+//	network      has the links, their messages and their faults
+//	clock        has the clocks and the timers
+//	disk         has the files of records, and what a crash leaves of them
+//	check        judges the events of a run
 //	goroutines   lends the simulator's scheduler to nodes that start goroutines
 //	sockets      makes streams and datagrams of messages
 //	states       numbers the protocol states that nodes visit
@@ -13,9 +17,5 @@
 //
 // A package belongs here if only nodes need it. It may import the packages below common, but none below clusters.
 //
-// To add a fault or another step, give it a verb and a kind of event in package course, its words in
-// runtime/tool/scenario, and its effect in package environment. A fault also needs a bit of course.Faults, by which a
-// harness allows it, and package strike has to draw it. TestVerdictsNeedEveryVerb then asks for a bug that needs the
-// step. A step that only a drawn run has needs no event, and its bug goes into drawnFamilies. Add its records to a
-// transcript in testdata/script/nodes_transcripts.txtar.
+// The package comments of check and of common/nemesis say how to add a check and a fault.
 package nodes

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 )
 
 // A Lie says which messages of a faulty node an action takes, and what it makes of them. In
@@ -42,7 +44,7 @@ const missing = "missing"
 const maxEarlier = 64
 
 // IsLie reports whether the verb is one that only a faulty node can take.
-func (v Verb) IsLie() bool { return Change <= v && v <= Impersonate }
+func (v Verb) IsLie() bool { return v >= firstNodeVerb && nemesis.Verb(v-firstNodeVerb).IsLie() }
 
 // Subject returns the kind of message and the field on which a lie acts, as in "Propose.Block.view".
 func (l Lie) Subject() string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 )
 
 // This file parses the steps of version 2 of the language, which is for a harness of nodes. A step consists of an
@@ -19,60 +20,73 @@ import (
 
 // firstNodeVerb is above all verbs of clusters, which are indexes into fault.Actions. The verbs of nodes stay out of
 // that table, because the search of a cluster draws from it.
-const firstNodeVerb = 100
+const firstNodeVerb Verb = 100
 
-// The verbs that only nodes have.
+// The verbs that only nodes have, as far as other packages name them. Package nemesis documents them all.
 const (
-	Deliver   Verb = firstNodeVerb + iota // delivers the first message of each link
-	Lose                                  // drops the first message
-	Duplicate                             // sends the first message once more
-	Reorder                               // lets later messages overtake the first message
-	Postpone                              // puts the first message aside
-	Hold                                  // makes the links keep their messages instead of delivering them
-	Release                               // ends a Postpone, Hold or Block
-	Advance                               // runs the target's clock for Action.By, while other clocks stand still
-	Resume                                // ends a Pause
-	Stall                                 // makes a callback wait
-	Fail                                  // makes a callback return an error
-
-	// These verbs are lies of a faulty node; see [Lie].
-	Change      // gives a field of a message another value
-	Omit        // leaves out a part of a message, or an element of a list
-	Repeat      // repeats an element of a list
-	Withhold    // does not send a message
-	Replay      // sends a message of the node again
-	Forward     // sends a message that the node has received
-	Impersonate // lets a message arrive as one of another node
+	Deliver     = firstNodeVerb + Verb(nemesis.Deliver)
+	Lose        = firstNodeVerb + Verb(nemesis.Lose)
+	Duplicate   = firstNodeVerb + Verb(nemesis.Duplicate)
+	Reorder     = firstNodeVerb + Verb(nemesis.Reorder)
+	Postpone    = firstNodeVerb + Verb(nemesis.Postpone)
+	Hold        = firstNodeVerb + Verb(nemesis.Hold)
+	Release     = firstNodeVerb + Verb(nemesis.Release)
+	Advance     = firstNodeVerb + Verb(nemesis.Advance)
+	Resume      = firstNodeVerb + Verb(nemesis.Resume)
+	Stall       = firstNodeVerb + Verb(nemesis.Stall)
+	Fail        = firstNodeVerb + Verb(nemesis.Fail)
+	Change      = firstNodeVerb + Verb(nemesis.Change)
+	Omit        = firstNodeVerb + Verb(nemesis.Omit)
+	Repeat      = firstNodeVerb + Verb(nemesis.Repeat)
+	Withhold    = firstNodeVerb + Verb(nemesis.Withhold)
+	Replay      = firstNodeVerb + Verb(nemesis.Replay)
+	Forward     = firstNodeVerb + Verb(nemesis.Forward)
+	Impersonate = firstNodeVerb + Verb(nemesis.Impersonate)
 )
 
 // nodeActions has the syntax of the verbs that only nodes have.
-var nodeActions = [...]fault.Action{
-	Deliver - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "deliver", Link: "to", Example: "deliver a to b"}},
-	Lose - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
-	Duplicate - firstNodeVerb: {Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},
-	Reorder - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "reorder", Link: "to", Example: "reorder a to b"}},
-	Postpone - firstNodeVerb:  {Syntax: fault.Syntax{Verb: "postpone", Link: "to", Lasts: "for", Example: "postpone a to b for 1s"}},
-	Hold - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "hold", Link: "to", Lasts: "for", Example: "hold a to b for 1s"}},
-	Release - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
-	Advance - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
-	Resume - firstNodeVerb:    {Syntax: fault.Syntax{Verb: "resume", Example: "resume a"}},
-	Stall - firstNodeVerb:     {Syntax: fault.Syntax{Verb: "stall", Name: fault.Callback, Lasts: "for", Example: "stall apply on a for 1s"}},
-	Fail - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "fail", Name: fault.Callback, Lasts: "for", Example: "fail store on a for 1s"}},
+var nodeActions = func() (all [nemesis.Verbs]fault.Action) {
+	for v := range nemesis.Verbs {
+		all[v].Syntax = v.Row().Syntax
+	}
+	return all
+}()
 
-	Change - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "change", Link: "to", Example: "change Round by -1 in Vote from c to a"}},
-	Omit - firstNodeVerb:        {Syntax: fault.Syntax{Verb: "omit", Link: "to", Example: "omit Cert in Vote from c to a"}},
-	Repeat - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "repeat", Link: "to", Example: "repeat Votes[0] in Commit from c to a"}},
-	Withhold - firstNodeVerb:    {Syntax: fault.Syntax{Verb: "withhold", Link: "to", Example: "withhold every Vote from c to a for 1s"}},
-	Replay - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "replay", Link: "to", Example: "replay 2nd latest Vote from c to a"}},
-	Forward - firstNodeVerb:     {Syntax: fault.Syntax{Verb: "forward", Link: "to", Example: "forward latest Vote from c to a"}},
-	Impersonate - firstNodeVerb: {Syntax: fault.Syntax{Verb: "impersonate", Link: "to", Example: "impersonate b in Vote from c to a"}},
+// ofNemesis has the result of VerbOf for each verb.
+var ofNemesis = func() (all [nemesis.Verbs]Verb) {
+	for v := range nemesis.Verbs {
+		all[v] = firstNodeVerb + Verb(v)
+		if i := slices.IndexFunc(fault.Actions[:], func(a fault.Action) bool { return a.Verb == v.Word() }); i >= 0 {
+			all[v] = Verb(i)
+		}
+	}
+	return all
+}()
+
+// VerbOf returns the verb with which a scenario writes a step of nodes.
+func VerbOf(v nemesis.Verb) Verb { return ofNemesis[v] }
+
+// Nemesis is the inverse of [VerbOf]. It returns [nemesis.Kill] for a power cut too, and [nemesis.Nothing] for a verb that
+// only clusters have.
+func (v Verb) Nemesis() nemesis.Verb {
+	if v == PowerCut {
+		return nemesis.Kill
+	}
+	return nemesis.Verb(max(slices.Index(ofNemesis[:], v), 0))
 }
 
-// nodeVerbs are all verbs of version 2.
-var nodeVerbs = []Verb{
-	Wait, Deliver, Lose, Duplicate, Reorder, Postpone, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
-	Delay, Stall, Fail, SlowDisk, FailDisk, Reset, Change, Omit, Repeat, Withhold, Replay, Forward, Impersonate,
-}
+// nodeVerbs are all verbs of nodes.
+var nodeVerbs = func() (all []Verb) {
+	for v := range nemesis.Verbs {
+		if v.Word() != "" {
+			all = append(all, VerbOf(v))
+		}
+		if v == nemesis.Kill {
+			all = append(all, PowerCut)
+		}
+	}
+	return all
+}()
 
 // A Call is the Nth write, sync or send of a node after a step. The zero value is no call.
 type Call struct {

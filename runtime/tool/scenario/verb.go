@@ -41,8 +41,8 @@ const (
 
 // move returns the verb's row in the table of moves.
 func (v Verb) move() *fault.Action {
-	if v >= Deliver {
-		return &nodeActions[v-Deliver]
+	if v >= firstNodeVerb {
+		return &nodeActions[v-firstNodeVerb]
 	}
 	return &fault.Actions[v]
 }

@@ -17,7 +17,7 @@ const searchPackages = `tool/worker|internal/(?:bytes/search|nodes/runner|cluste
 // notUsers matches the functions that do not belong to the user.
 var notUsers = regexp.MustCompile(`^(?:panic|(?:runtime|sync)[./]|internal/|(?:testing|syscall|os|reflect)\.|` +
 	`github\.com/ijongo/ijongo/runtime(?:/(?:` + searchPackages +
-	`|tool/(?:mutate|args)|nodes|internal/(?:nodes/environment|nodes/course|common/deep)))?\.)`)
+	`|tool/(?:probe|mutate|args)|nodes|internal/(?:nodes/environment|nodes/check|nodes/course|common/deep)))?\.)`)
 
 // UserFrame returns the first function of the user on the first stack of a report, with its position, or "".
 func UserFrame(report string) string {

@@ -79,9 +79,6 @@ func Stop() {
 // On reports whether a timeline is collecting facts. Call [Event], [Message] and [Change] only if it is.
 func On() bool { return current != nil && !current.typed }
 
-// A Captioner is a harness that logs the line of each event and of the quiet phase itself.
-type Captioner interface{ LogsItsCaptions() }
-
 // Describe returns a value on one line, without changing the run.
 func Describe(value any) (text string) {
 	defer probe.Hide()() // a timeline must not change which races a run has

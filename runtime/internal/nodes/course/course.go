@@ -5,6 +5,7 @@ package course
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -89,7 +90,7 @@ const (
 )
 
 // IsCue reports whether the step is a cue: a step that only waits, for a time or for a trigger.
-func (s *Step) IsCue() bool { return s.Verb == Wait || s.Verb == When }
+func (s *Step) IsCue() bool { return s.Verb == nemesis.Wait || s.Verb == nemesis.When }
 
 // Resolve replaces the roles of a step by sets of nodes. The set it has the node of the latest trigger, and is empty if
 // that trigger has not come.
@@ -114,17 +115,17 @@ func (r Role) selects(named, it, all Set) Set {
 
 // Endings yields the steps that end the fault s. A partition needs a Release for each direction.
 func (s *Step) Endings(yield func(Step) bool) {
-	switch s.Verb {
-	case Kill:
-		yield(Step{Verb: Start, Nodes: s.Nodes})
-	case Pause:
-		yield(Step{Verb: Resume, Nodes: s.Nodes})
-	case Delay, Stall, Fail, SlowDisk, FailDisk, Change, Omit, Repeat, Withhold, Impersonate:
-		yield(Step{Verb: Expire})
+	switch {
+	case s.Verb == nemesis.Kill:
+		yield(Step{Verb: nemesis.Start, Nodes: s.Nodes})
+	case s.Verb == nemesis.Pause:
+		yield(Step{Verb: nemesis.Resume, Nodes: s.Nodes})
+	case s.Verb.Is(nemesis.Expires):
+		yield(Step{Verb: nemesis.Expire})
 	default:
-		more := yield(Step{Verb: Release, Nodes: s.Nodes, To: s.To, Kind: s.Kind})
-		if more && s.Verb == Partition {
-			yield(Step{Verb: Release, Nodes: s.To, To: s.Nodes})
+		more := yield(Step{Verb: nemesis.Release, Nodes: s.Nodes, To: s.To, Kind: s.Kind})
+		if more && s.Verb == nemesis.Partition {
+			yield(Step{Verb: nemesis.Release, Nodes: s.To, To: s.Nodes})
 		}
 	}
 }

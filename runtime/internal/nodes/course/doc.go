@@ -4,8 +4,8 @@
 //
 // People read a course as a scenario, and the two convert into each other without a run.
 //
-// Fuzzers that mutate bytes get a [Header] and events, in the format of package sim. What an event means depends on the
-// settings of its run, but never on what earlier events have done. The price is that many random events do nothing,
-// such as a delivery on an empty link. Events have no triggers, and change their meaning when the harness gains an
-// operation or a setting. Only the scenario lasts.
+// Fuzzers that mutate bytes get a [Header] and events, which become a course before they run (bytes.go). What an event
+// means depends on the settings of its run, but never on what earlier events have done. The price is that many random
+// events do nothing, such as a delivery on an empty link. Events have no triggers, and change their meaning when the
+// harness gains an operation or a setting. Only the scenario lasts.
 package course

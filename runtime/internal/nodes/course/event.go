@@ -5,7 +5,7 @@ package course
 import (
 	"cmp"
 
-	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -20,10 +20,9 @@ type Vocabulary struct {
 // is an index into kinds, the table of the events that every harness has.
 const firstOpKind = len(kinds)
 
-// Format returns the layout of the harness's inputs.
-func (v *Vocabulary) Format() *sim.Format {
-	headerSize := settingsAt + len(v.Settings)
-	f := &sim.Format{Config: headerSize}
+// Layout returns that of the harness's inputs, without the number of nodes.
+func (v *Vocabulary) Layout() probe.Layout {
+	f := probe.Layout{Header: seedBytes + v.headerSize(), Record: eventBytes}
 	for _, k := range kinds {
 		f.Kinds = append(f.Kinds, probe.Kind{Name: k.name, Weight: k.weight, Fields: k.shape.fields()})
 	}
@@ -38,9 +37,9 @@ func (v *Vocabulary) Format() *sim.Format {
 }
 
 // VerbOf returns the verb of a kind of event.
-func VerbOf(kind int) Verb {
+func VerbOf(kind int) nemesis.Verb {
 	if kind >= firstOpKind {
-		return Do
+		return nemesis.Do
 	}
 	return kinds[kind].verb
 }
@@ -50,7 +49,7 @@ func VerbOf(kind int) Verb {
 //
 // The event's bytes A and B select the nodes or links. Byte C is the verb's parameter: how long the step lasts, whether
 // it takes all messages, or how a node crashes. A crash needs no second node, so it uses B as a parameter too.
-func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
+func (v *Vocabulary) Decode(e Event, setup *Setup) Step {
 	if e.Kind >= firstOpKind {
 		return v.decodeCall(e, setup)
 	}
@@ -59,16 +58,16 @@ func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
 	s := Step{Verb: k.verb}
 	s.Nodes, s.To = k.shape.selects(e.A, e.B, nodeCount)
 	switch k.verb {
-	case Wait, Advance:
+	case nemesis.Wait, nemesis.Advance:
 		s.Time = duration(e.C, setup.Timeout)
-	case Deliver, Lose:
+	case nemesis.Deliver, nemesis.Lose:
 		s.All = e.C%2 == 1
-	case Kill:
+	case nemesis.Kill:
 		s.Crash = crash(e.B, e.C)
 	}
 	fault := s.Needs(nodeCount) // a single fault, or 0 if the step is always allowed
 	hasNoLink := k.shape.hasLinks() && (s.Nodes == 0 || s.To == 0)
-	cutsItself := fault == Partitions && s.Nodes == s.To
+	cutsItself := fault == nemesis.Partitions && s.Nodes == s.To
 	isTurnedOff := fault != 0 && setup.Faults&fault == 0
 	if isTurnedOff || hasNoLink || cutsItself {
 		return Step{}
@@ -77,12 +76,12 @@ func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
 }
 
 // decodeCall returns the call of an operation. Byte A selects the node, and B and C select the arguments.
-func (v *Vocabulary) decodeCall(e sim.Event, setup *Setup) Step {
+func (v *Vocabulary) decodeCall(e Event, setup *Setup) Step {
 	op := setup.OpNamed(v.Ops[e.Kind-firstOpKind])
 	if op < 0 {
 		return Step{}
 	}
 	args := (int(e.B) | int(e.C)<<8) % setup.Ops[op].Combinations()
 	callees := cmp.Or(setup.Ops[op].On, AllOf(setup.Nodes))
-	return Step{Verb: Do, Nodes: callees.Nth(int(e.A)), Op: op, Args: args}
+	return Step{Verb: nemesis.Do, Nodes: callees.Nth(int(e.A)), Op: op, Args: args}
 }

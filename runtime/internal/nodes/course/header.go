@@ -19,10 +19,12 @@ const (
 	settingsAt = 7 // one byte for each setting of the vocabulary
 )
 
+func (v *Vocabulary) headerSize() int { return settingsAt + len(v.Settings) }
+
 // NewHeader returns a sealed header with the settings of a setup. A byte input that begins with it runs with exactly
 // these settings.
 func (v *Vocabulary) NewHeader(setup *Setup) Header {
-	h := make(Header, settingsAt+len(v.Settings))
+	h := make(Header, v.headerSize())
 	for _, s := range setup.Settings {
 		if s.IsInBytes() {
 			h[settingsAt+slices.Index(v.Settings, s.Name)] = byte(s.Chosen)

@@ -5,6 +5,7 @@ package course
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -12,47 +13,47 @@ import (
 // for example, often isolate a node and never cut a single link.
 type eventKind struct {
 	name   string
-	verb   Verb
+	verb   nemesis.Verb
 	shape  shape
 	weight int // the relative frequency of the kind among random events
 }
 
-// kinds lists the events that every harness has. [Vocabulary.Format] appends one kind for each of the harness's
+// kinds lists the events that every harness has. [Vocabulary.Layout] appends one kind for each of the harness's
 // operations. The weights let faults end about twice as often as they begin, because a cluster that makes no progress
 // reaches no deep state.
 var kinds = [...]eventKind{
-	{"wait", Wait, noNode, 16},
-	{"advance", Advance, oneNode, 14},
-	{"advance-all", Advance, allNodes, 2},
-	{"deliver", Deliver, oneLink, 24},
-	{"deliver-from", Deliver, fromNode, 16},
-	{"deliver-to", Deliver, toNode, 16},
-	{"deliver-all", Deliver, allLinks, 20},
-	{"lose", Lose, oneLink, 4},
-	{"lose-from", Lose, fromNode, 2},
-	{"lose-to", Lose, toNode, 2},
-	{"duplicate", Duplicate, oneLink, 2},
-	{"duplicate-from", Duplicate, fromNode, 2},
-	{"reorder", Reorder, oneLink, 2},
-	{"reorder-from", Reorder, fromNode, 2},
-	{"postpone", Postpone, oneLink, 2},
-	{"postpone-from", Postpone, fromNode, 2},
-	{"hold", Hold, oneLink, 1},
-	{"block", Block, oneLink, 1},
-	{"block-from", Block, fromNode, 1},
-	{"block-to", Block, toNode, 1},
-	{"cut", Partition, oneLink, 1},
-	{"isolate", Partition, fromNode, 2},
-	{"partition", Partition, halves, 1},
-	{"release", Release, oneLink, 2},
-	{"release-all", Release, allLinks, 4},
-	{"heal", Heal, noNode, 6},
-	{"pause", Pause, oneNode, 1},
-	{"resume", Resume, oneNode, 3},
-	{"crash", Kill, oneNode, 4},
-	{"crash-all", Kill, allNodes, 1},
-	{"start", Start, oneNode, 4},
-	{"start-all", Start, allNodes, 3},
+	{"wait", nemesis.Wait, noNode, 16},
+	{"advance", nemesis.Advance, oneNode, 14},
+	{"advance-all", nemesis.Advance, allNodes, 2},
+	{"deliver", nemesis.Deliver, oneLink, 24},
+	{"deliver-from", nemesis.Deliver, fromNode, 16},
+	{"deliver-to", nemesis.Deliver, toNode, 16},
+	{"deliver-all", nemesis.Deliver, allLinks, 20},
+	{"lose", nemesis.Lose, oneLink, 4},
+	{"lose-from", nemesis.Lose, fromNode, 2},
+	{"lose-to", nemesis.Lose, toNode, 2},
+	{"duplicate", nemesis.Duplicate, oneLink, 2},
+	{"duplicate-from", nemesis.Duplicate, fromNode, 2},
+	{"reorder", nemesis.Reorder, oneLink, 2},
+	{"reorder-from", nemesis.Reorder, fromNode, 2},
+	{"postpone", nemesis.Postpone, oneLink, 2},
+	{"postpone-from", nemesis.Postpone, fromNode, 2},
+	{"hold", nemesis.Hold, oneLink, 1},
+	{"block", nemesis.Block, oneLink, 1},
+	{"block-from", nemesis.Block, fromNode, 1},
+	{"block-to", nemesis.Block, toNode, 1},
+	{"cut", nemesis.Partition, oneLink, 1},
+	{"isolate", nemesis.Partition, fromNode, 2},
+	{"partition", nemesis.Partition, halves, 1},
+	{"release", nemesis.Release, oneLink, 2},
+	{"release-all", nemesis.Release, allLinks, 4},
+	{"heal", nemesis.Heal, noNode, 6},
+	{"pause", nemesis.Pause, oneNode, 1},
+	{"resume", nemesis.Resume, oneNode, 3},
+	{"crash", nemesis.Kill, oneNode, 4},
+	{"crash-all", nemesis.Kill, allNodes, 1},
+	{"start", nemesis.Start, oneNode, 4},
+	{"start-all", nemesis.Start, allNodes, 3},
 }
 
 // opsWeight is shared by the operations, each of which gets at least leastOpWeight.

@@ -5,57 +5,25 @@ package course
 import (
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// The kinds of lie. Package nodes documents them.
-const (
-	OffByOne Faults = 1 << (16 + iota)
-	Zero
-	Limit
-	EarlierValue
-	MissingPart
-	DroppedElement
-	RepeatedElement
-	Silence
-	Replays
-	Forwarding
-	Twins
-	OtherAuthor
-	Impersonation
-
-	DefaultLies = Impersonation - OffByOne
-	AllLies     = DefaultLies | Impersonation
-)
-
-// IsLie reports whether only a faulty node can take a step with the verb.
-func (v Verb) IsLie() bool { return v >= Change }
-
-// InScenario returns the verb of a scenario.
-func (v Verb) InScenario() scenario.Verb { return verbs[v] }
-
-// kindOfLie is [Step.Needs] for a lie. Without details it returns all kinds that have the verb.
-func kindOfLie(v Verb, l *scenario.Lie) Faults {
+// kindOfLie is [Step.Needs] for a lie that changes or omits something.
+func kindOfLie(v nemesis.Verb, l *scenario.Lie) nemesis.Faults {
 	switch {
-	case l == nil || v != Change && v != Omit:
-		return liesByVerb[v]
-	case v == Omit && strings.HasSuffix(l.Field, "]"):
-		return DroppedElement
-	case v == Omit:
-		return MissingPart
+	case v == nemesis.Omit && strings.HasSuffix(l.Field, "]"):
+		return nemesis.DroppedElement
+	case v == nemesis.Omit:
+		return nemesis.MissingPart
 	case l.To == "":
-		return OffByOne
+		return nemesis.OffByOne
 	case l.To == scenario.ToZero:
-		return Zero
+		return nemesis.Zero
 	case l.To == scenario.ToEarlier:
-		return EarlierValue
+		return nemesis.EarlierValue
 	}
-	return Limit
-}
-
-var liesByVerb = [Verbs]Faults{
-	Change: OffByOne | Zero | Limit | EarlierValue, Omit: MissingPart | DroppedElement, Repeat: RepeatedElement,
-	Withhold: Silence, Replay: Replays, Forward: Forwarding, Impersonate: Impersonation,
+	return nemesis.Limit
 }
 
 // Identities returns the number of nodes without the twins, which come last.

@@ -8,45 +8,31 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // This file converts the action of a scenario to a step. It looks up the names of nodes, operations and arguments.
 
-// faultNames has the name of each fault in package nodes.
-var faultNames = map[Faults]string{
-	Losses: "Loss", Duplicates: "Duplication", Reorderings: "Reordering", Partitions: "Partition",
-	Pauses: "Pause", Crashes: "Crash", Drift: "Drift", DiskErrors: "DiskError", Resets: "Reset",
-
-	OffByOne: "OffByOne", Zero: "Zero", Limit: "Limit", EarlierValue: "EarlierValue", MissingPart: "MissingPart",
-	DroppedElement: "DroppedElement", RepeatedElement: "RepeatedElement", Silence: "Silence", Replays: "Replay",
-	Forwarding: "Forwarding", Impersonation: "Impersonation",
-}
-
 // Names returns the names of the first n nodes.
 func Names(n int) []string { return strings.Fields(AllOf(n).String()) }
 
 func (r *reader) stepOf(a *scenario.Action) Step {
-	s := Step{All: a.Everything, Kind: a.Every}
-	if a.Verb == scenario.PowerCut {
-		s.Verb = Kill // s.Crash tells the two apart
-	} else {
-		s.Verb = Verb(slices.Index(verbs[:], a.Verb))
-	}
+	s := Step{Verb: a.Verb.Nemesis(), All: a.Everything, Kind: a.Every}
 	r.setTargets(&s, a)
 	switch {
-	case s.Verb == Kill:
+	case s.Verb == nemesis.Kill:
 		s.Crash = r.crash(a)
 	case a.Verb.TakesMessages() && !a.Everything:
 		s.Meets = a.Met
-	case s.Verb == Do:
+	case s.Verb == nemesis.Do:
 		r.setOperation(&s, a)
-	case s.Verb == Stall || s.Verb == Fail:
+	case s.Verb == nemesis.Stall || s.Verb == nemesis.Fail:
 		s.Callback = a.Name
-	case s.Verb == Delay || s.Verb == SlowDisk:
+	case s.Verb == nemesis.Delay || s.Verb == nemesis.SlowDisk:
 		s.By = r.amount(a)
-	case s.Verb == Advance:
+	case s.Verb == nemesis.Advance:
 		s.Time = r.amount(a)
 	case s.Verb.IsLie():
 		r.setLie(&s, a)
@@ -54,7 +40,7 @@ func (r *reader) stepOf(a *scenario.Action) Step {
 	}
 	turnedOff := s.Needs(r.setup.Nodes) &^ r.setup.Faults
 	if turnedOff != 0 {
-		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that fault into c.Faults)", a, faultNames[turnedOff])
+		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that fault into c.Faults)", a, turnedOff.Name())
 	}
 	return s
 }
@@ -66,8 +52,8 @@ func (r *reader) setLie(s *Step, a *scenario.Action) {
 	case !r.setup.HasLiars:
 		r.failStep("%q is a lie, and the harness has no liars (delete the step, or write c.Liars = 1)", a)
 	case r.setup.Faults&kind == 0:
-		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that lie into c.Lies)", a, faultNames[kind])
-	case s.Verb == Impersonate:
+		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that lie into c.Lies)", a, kind.Name())
+	case s.Verb == nemesis.Impersonate:
 		r.nodes(scenario.Target{Pos: a.Target.Pos, Names: []string{a.Lie.As}})
 	}
 }

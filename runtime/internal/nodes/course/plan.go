@@ -5,6 +5,7 @@ package course
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -39,53 +40,13 @@ func (p *Plan) Words(part Part) string {
 	return "after " + part.Waits.String() + ":"
 }
 
-// verbs has the word of a scenario for each verb. Kill also stands for a power cut.
-var verbs = [...]scenario.Verb{
-	Nothing:   -1,
-	When:      scenario.Wait,
-	Wait:      scenario.Wait,
-	Advance:   scenario.Advance,
-	Do:        scenario.Do,
-	Deliver:   scenario.Deliver,
-	Lose:      scenario.Lose,
-	Duplicate: scenario.Duplicate,
-	Reorder:   scenario.Reorder,
-	Postpone:  scenario.Postpone,
-	Hold:      scenario.Hold,
-	Block:     scenario.Block,
-	Partition: scenario.Partition,
-	Release:   scenario.Release,
-	Heal:      scenario.Heal,
-	Pause:     scenario.Pause,
-	Resume:    scenario.Resume,
-	Kill:      scenario.Kill,
-	Start:     scenario.Start,
-	Delay:     scenario.Delay,
-	Stall:     scenario.Stall,
-	Fail:      scenario.Fail,
-	SlowDisk:  scenario.SlowDisk,
-	FailDisk:  scenario.FailDisk,
-	Expire:    -1,
-	Reset:     scenario.Reset,
-
-	Change: scenario.Change, Omit: scenario.Omit, Repeat: scenario.Repeat, Withhold: scenario.Withhold,
-	Replay: scenario.Replay, Forward: scenario.Forward, Impersonate: scenario.Impersonate,
-}
-
-// Verbs is the number of verbs.
-const Verbs = Verb(len(verbs))
-
-// Word returns the verb as a scenario writes it. [Nothing] and [Expire] have no word.
-func (v Verb) Word() string { return verbs[v].String() }
-
 // lossWords has what follows "losing" in a scenario. A power cut that loses all of every file needs no such clause.
 var lossWords = [...]string{LosesAll: "writes", LosesTail: "tail", LosesSome: "some"}
 
 // lacksLink reports whether a step acts on links, but selects no link that it could act on. Only Deliver can act on the
 // link from a node to itself, because that link has no faults.
 func (s Step) lacksLink() bool {
-	actsOnLinks := Deliver <= s.Verb && s.Verb <= Release || s.Verb == Reset || s.Verb.IsLie()
-	if !actsOnLinks {
+	if !s.Verb.Is(nemesis.OnLinks) {
 		return false
 	}
 	hasNoSender := s.NodesAre == Named && s.Nodes == 0
@@ -93,7 +54,7 @@ func (s Step) lacksLink() bool {
 	if hasNoSender || hasNoReceiver {
 		return true
 	}
-	return s.isLoop() && s.Verb != Deliver
+	return s.isLoop() && s.Verb != nemesis.Deliver
 }
 
 // isLoop reports whether the step selects only the link from one node to itself.

@@ -5,6 +5,7 @@ package course
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -74,7 +75,7 @@ func (r *reader) readCue(s *scenario.Step) {
 			r.failStep("at %v is before the previous step, which acts at %v (write a later time, or after in place of at)", s.At, r.now)
 		}
 		r.now += d
-		r.add(Step{Verb: Wait, Time: d}, Part{IsCue: true, Waits: d})
+		r.add(Step{Verb: nemesis.Wait, Time: d}, Part{IsCue: true, Waits: d})
 	}
 }
 
@@ -84,8 +85,8 @@ func (r *reader) readAction(written *scenario.Step) {
 		return
 	}
 	s := r.stepOf(&written.Action)
-	s.AtVisit = written.When != nil && s.Verb.Interrupts() && s.NodesAre == It // as in "when ...: kill it"
-	if s.Verb == Delay && !s.AtVisit {
+	s.AtVisit = written.When != nil && s.Verb.Is(nemesis.Interrupts) && s.NodesAre == It // as in "when ...: kill it"
+	if s.Verb == nemesis.Delay && !s.AtVisit {
 		r.failStep("only the goroutine of a trigger can be delayed (write, for example: when elected: delay it by 20ms)")
 	}
 	hasDuration := written.For != scenario.Open

@@ -5,12 +5,10 @@ package course
 import (
 	"math/bits"
 	"strings"
-
-	"github.com/ijongo/ijongo/runtime/sim"
 )
 
 // MaxNodes bounds the nodes of a run.
-const MaxNodes = sim.MaxNodes
+const MaxNodes = 16
 
 // Name returns the name of a node: a for node 0, b for node 1, and so on.
 func Name(node int) string { return "abcdefghijklmnop"[node : node+1] }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -14,7 +15,7 @@ import (
 type Setup struct {
 	Nodes      int
 	Timeout    time.Duration // the usual timeout of the protocol
-	Faults     Faults
+	Faults     nemesis.Faults
 	Goroutines bool
 	Tolerated  int // how many nodes may stay away
 	Settings   []Setting
@@ -27,6 +28,9 @@ type Setup struct {
 	LongestFault  time.Duration // that the search draws
 	FaultsBounded bool          // the harness has set LongestFault, so the world enforces it
 }
+
+// Calm returns for how long nothing may be wrong, so that the nodes have heard from each other again.
+func (s *Setup) Calm() time.Duration { return 4 * s.Timeout }
 
 // OpNamed returns the index of an operation, or -1.
 func (s *Setup) OpNamed(name string) int {

@@ -5,12 +5,13 @@ package course
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Step is one action of a run.
 type Step struct {
-	Verb  Verb
+	Verb  nemesis.Verb
 	Nodes Set // the nodes on which the step acts, or the senders of its links
 	To    Set // the receivers of its links
 
@@ -24,7 +25,7 @@ type Step struct {
 	// Trigger is the visit for which a When step waits. Only visits by Nodes count.
 	Trigger Trigger
 
-	// AtVisit marks the action in "when ...: kill it", if its verb [Verb.Interrupts]. It takes effect from the visit on,
+	// AtVisit marks the action in "when ...: kill it", if its verb has [nemesis.Interrupts]. It takes effect from the visit on,
 	// in the middle of the node's work. Other steps act only after the node has returned.
 	AtVisit bool
 
@@ -36,7 +37,7 @@ type Step struct {
 	Meets string
 
 	Callback string        // on which Stall and Fail act
-	By       time.Duration // how long Delay holds a goroutine, and SlowDisk a sync
+	By       time.Duration // by how much Delay delays a goroutine, and SlowDisk a sync
 
 	Time  time.Duration // how long Wait and Advance last, in whole milliseconds; for When, see Patience
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
@@ -46,51 +47,6 @@ type Step struct {
 
 	Lie *scenario.Lie // for a verb that is one; it is shared, and never changed
 }
-
-// A Verb is a kind of step.
-type Verb uint8
-
-// The verbs.
-const (
-	Nothing   Verb = iota // an event whose fault or operation this run does not have
-	Wait                  // time passes for all nodes, and messages arrive
-	Advance               // time passes for some nodes, and no message arrives
-	Deliver               // messages arrive, and no time passes
-	Lose                  // messages are lost
-	Duplicate             // the first message of a link is sent again
-	Reorder               // the first message of a link becomes the last
-	Postpone              // the first message of a link is put aside until Release or Heal
-	Hold                  // links deliver nothing, but lose nothing
-	Block                 // links deliver nothing, and lose new messages
-	Partition             // Block in both directions
-	Release               // ends Postpone, Hold and Block on some links
-	Heal                  // ends all faults, but nodes that are down stay down
-	Pause                 // nodes do not run, while their clocks do
-	Resume                // ends Pause
-	Kill                  // nodes crash
-	Start                 // nodes that are down start
-	Do                    // an operation is called
-	When                  // like Wait, until a node visits a state
-	Delay                 // the goroutine that has reached a trigger waits
-	Stall                 // a callback waits
-	Fail                  // a callback returns an error
-	SlowDisk              // syncs take longer
-	FailDisk              // writes and syncs in the node's directory fail
-	Expire                // one of these five faults ends, or a lie; only the world takes this step
-	Reset                 // the TCP connections between nodes break
-
-	// The remaining verbs are lies; package scenario documents them.
-	Change
-	Omit
-	Repeat
-	Withhold
-	Replay
-	Forward
-	Impersonate
-)
-
-// Interrupts reports whether a step with the verb can act at the visit of its trigger; see [Step.AtVisit].
-func (v Verb) Interrupts() bool { return v == Kill || v == Delay || v == Stall || v == Fail }
 
 // A Crash says how a node crashes.
 type Crash struct {
@@ -128,65 +84,15 @@ const (
 
 func (c Call) String() string { return [...]string{"", "send", "sync", "write"}[c] }
 
-// Faults is a set of kinds of fault. Package nodes documents them.
-type Faults uint
-
-// The faults.
-const (
-	Losses Faults = 1 << iota
-	Duplicates
-	Reorderings
-	Partitions
-	Pauses
-	Crashes
-	Drift
-	DiskErrors
-
-	// Callbacks is always allowed. A harness asks for these faults at each callback.
-	Callbacks
-
-	Resets
-
-	DefaultFaults = Drift<<1 - 1 | Resets
-)
-
 // Needs returns the fault that a harness has to allow for the step, or 0.
-func (s Step) Needs(nodes int) Faults {
-	switch s.Verb {
-	case Lose:
-		return Losses
-	case Duplicate:
-		return Duplicates
-	case Reorder, Postpone:
-		return Reorderings
-	case Hold, Block, Partition:
-		return Partitions
-	case Pause, Delay, SlowDisk:
-		return Pauses
-	case Stall, Fail:
-		return Callbacks
-	case FailDisk:
-		return DiskErrors
-	case Reset:
-		return Resets
-	case Kill:
-		return Crashes
-	case Advance:
-		if s.Nodes != AllOf(nodes) {
-			return Drift
-		}
+func (s Step) Needs(nodes int) nemesis.Faults {
+	switch {
+	case s.Verb == nemesis.Advance && s.Nodes == AllOf(nodes): // no clock drifts
+		return 0
+	case s.Lie != nil && (s.Verb == nemesis.Change || s.Verb == nemesis.Omit):
+		return kindOfLie(s.Verb, s.Lie)
 	}
-	return kindOfLie(s.Verb, s.Lie)
-}
-
-// Disturbs reports whether the verb begins a fault or makes messages late. A lie does not count, because no bound on
-// faults applies to it.
-func (v Verb) Disturbs() bool {
-	switch v {
-	case Nothing, Wait, When, Deliver, Do, Release, Heal, Resume, Start, Expire:
-		return false
-	}
-	return !v.IsLie()
+	return s.Verb.Row().Needs
 }
 
 // Patience returns for how long a When step waits for its trigger. Its Time can only shorten that.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -16,7 +17,7 @@ import (
 
 // trigger returns the When step for a trigger, whose name has to mean exactly one full name of a topic.
 func (r *reader) trigger(t *scenario.Trigger) Step {
-	s := Step{Verb: When, Nodes: AllOf(r.setup.Nodes), Trigger: Trigger{Value: t.Value, Becomes: t.Becomes, Nth: t.Nth}}
+	s := Step{Verb: nemesis.When, Nodes: AllOf(r.setup.Nodes), Trigger: Trigger{Value: t.Value, Becomes: t.Becomes, Nth: t.Nth}}
 	if t.On.Kind != scenario.None {
 		s.Nodes, s.NodesAre = r.target(t.On, scenario.Target{})
 	}

@@ -5,6 +5,7 @@ package course
 import (
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -13,7 +14,7 @@ import (
 func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 	p := new(Plan)
 	for event, s := range c.Steps {
-		if s.Verb == Nothing || s.lacksLink() {
+		if s.Verb == nemesis.Nothing || s.lacksLink() {
 			continue
 		}
 		if s.IsCue() {
@@ -41,13 +42,13 @@ func (p *Plan) cueWithoutAction() *scenario.Step {
 func (p *Plan) addCue(event int, s Step, setup *Setup) {
 	last := p.cueWithoutAction()
 	followsWait := last != nil && last.When == nil
-	if followsWait && s.Verb == Wait && last.At+s.Time <= scenario.MaxDuration {
+	if followsWait && s.Verb == nemesis.Wait && last.At+s.Time <= scenario.MaxDuration {
 		last.At += s.Time
 		p.Parts[len(p.Parts)-1].Waits = last.At
 		return
 	}
 	written := scenario.Step{Verb: scenario.Wait, For: scenario.Open}
-	if s.Verb == When {
+	if s.Verb == nemesis.When {
 		written.When = s.trigger(setup)
 	} else {
 		written.At = s.Time
@@ -62,7 +63,7 @@ func (p *Plan) addAction(event int, s Step, setup *Setup) {
 	last := p.cueWithoutAction()
 	followsTrigger := last != nil && last.When != nil
 	// "when ...: kill it" means a crash at the visit, so a later crash of that node needs a line of its own.
-	actsAfterTask := s.Verb.Interrupts() && s.NodesAre == It && !s.AtVisit
+	actsAfterTask := s.Verb.Is(nemesis.Interrupts) && s.NodesAre == It && !s.AtVisit
 	if last == nil || (followsTrigger && actsAfterTask) {
 		p.Steps = append(p.Steps, scenario.Step{Relative: true, AtOnce: true})
 	}
@@ -93,7 +94,7 @@ func (s Step) trigger(setup *Setup) *scenario.Trigger {
 // keeps its meaning if the harness changes an argument's default.
 func (s Step) Action(setup *Setup) scenario.Action {
 	a := scenario.Action{
-		Verb:       verbs[s.Verb],
+		Verb:       scenario.VerbOf(s.Verb),
 		Target:     s.NodesAre.target(s.Nodes, s.To, setup.Nodes),
 		Other:      s.ToAre.target(s.To, s.Nodes, setup.Nodes),
 		Name:       s.Callback,
@@ -110,9 +111,9 @@ func (s Step) Action(setup *Setup) scenario.Action {
 		a.Lie = *s.Lie
 	}
 	switch s.Verb {
-	case Kill:
+	case nemesis.Kill:
 		s.Crash.write(&a)
-	case Do:
+	case nemesis.Do:
 		op := setup.Ops[s.Op]
 		a.Name = op.Name
 		for i, arg := range op.Args {

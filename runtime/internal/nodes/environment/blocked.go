@@ -30,7 +30,7 @@ type watcher struct {
 const firstLook = 4 * time.Millisecond
 
 // playWatched calls play on another goroutine, and returns when that has ended or is blocked for ever.
-func (w *World) playWatched(play func()) {
+func (wd *watchdog) playWatched(play func()) {
 	var returned bool
 	var panicked *run.Panic
 	done := make(chan struct{})
@@ -45,7 +45,7 @@ func (w *World) playWatched(play func()) {
 		play()
 		returned = true
 	}()
-	if !w.watchUntil(done) {
+	if !wd.watchUntil(done) {
 		return
 	}
 	if panicked != nil {
@@ -57,21 +57,21 @@ func (w *World) playWatched(play func()) {
 }
 
 // watchUntil reports whether the run has ended. Otherwise it has been given up.
-func (w *World) watchUntil(done <-chan struct{}) bool {
+func (wd *watchdog) watchUntil(done <-chan struct{}) bool {
 	pause := firstLook
 	timer := time.NewTimer(pause)
 	defer timer.Stop()
 	for {
-		before := w.watcher.events.Load()
+		before := wd.watcher.events.Load()
 		select {
 		case <-done:
 			return true
 		case <-timer.C:
 		}
-		if w.watcher.events.Load() != before {
+		if wd.watcher.events.Load() != before {
 			pause = firstLook
-		} else if stack := w.watcher.blockedNode(); stack != "" {
-			w.giveUp(stack)
+		} else if stack := wd.watcher.blockedNode(); stack != "" {
+			wd.giveUp(stack)
 			return false
 		} else {
 			pause *= 2
@@ -100,23 +100,23 @@ func (wa *watcher) blockedNode() (blocked string) {
 }
 
 // giveUp ends a run whose goroutine waits for a node that is blocked, and does what that goroutine would have done last.
-func (w *World) giveUp(stack string) {
+func (wd *watchdog) giveUp(stack string) {
 	calls := waits.Calls(stack)
-	w.refuseStarted() // it may wait for a real timer
-	switch p := w.running; {
+	wd.verdict.refuseStarted() // it may wait for a real timer
+	switch p := wd.turn.running; {
 	case p == nil || p.ended || len(calls) == 0:
-		w.endWithoutVerdict("a deferred call has blocked after a crash")
+		wd.verdict.endWithoutVerdict("a deferred call has blocked after a crash")
 	case p.IsFaulty():
 		p.coroutine = nil
-		w.endWithoutVerdict("a faulty node without goroutines had blocked")
+		wd.verdict.endWithoutVerdict("a faulty node without goroutines had blocked")
 	default:
 		p.coroutine = nil
-		w.failFatally(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",
+		wd.verdict.failFatally(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",
 			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), waits.Alone(stack))
 	}
-	w.running = nil
+	wd.turn.running = nil
 	probe.Run{}.Continue()
 	probe.Run{}.Judge(true)
 	draw.SetInNode(false)
-	w.leaveCourse()
+	wd.triggers.leave()
 }

@@ -4,7 +4,6 @@ package environment
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -50,29 +49,13 @@ func (p *Process) receiveCall(from int, m *callMessage) {
 		if p.handle == nil {
 			response.err = fmt.Errorf("node %s has not called env.Serve", course.Name(p.ID()))
 		} else {
-			p.machine.w.watchSender()
+			p.machine.w.Liars.watchSender()
 			response.body, response.err = p.handle(from, m.body)
 		}
 		p.Send(from, &response)
 	case m.caller == p && len(m.response) == 0: // the caller has not crashed, and this is no duplicate
 		m.response <- m
 	}
-}
-
-// copyCall is copyMessage for a call. An error that cannot be copied travels as its text.
-func (w *World) copyCall(m *callMessage) *callMessage {
-	copied := *m
-	if m.body != nil {
-		copied.body = w.copyMessage(m.body)
-	}
-	if m.err != nil {
-		if err, mistake := w.copier.Copy(m.err); mistake == nil {
-			copied.err = err.(error)
-		} else {
-			copied.err = errors.New(m.err.Error())
-		}
-	}
-	return &copied
 }
 
 // content returns what names and describes the message.

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -33,13 +35,14 @@ type lastingFault struct {
 
 // The kinds of fault are numbered by their verbs, but for these two.
 const (
-	lieKind      = int(course.Change)
-	powerCutKind = int(course.Verbs)
+	lieKind      = int(nemesis.Change)
+	powerCutKind = int(nemesis.Verbs)
 )
 
 // KeepChronicles makes the world keep one for each further run.
 func (w *World) KeepChronicles() *Chronicler {
 	w.Tally.chronicler = &Chronicler{w: w}
+	w.checks.Evidence.OnLook = w.Tally.chronicler.noteCheck
 	return w.Tally.chronicler
 }
 
@@ -55,11 +58,11 @@ func (c *Chronicler) reset() {
 func (c *Chronicler) now() wire.Moment {
 	w := c.w
 	c.order++
-	step := w.currentStep()
-	if w.watch.stepsOver || w.recovery.begun {
+	step := w.Tally.currentStep()
+	if w.Triggers.stepsOver || w.recovery.begun {
 		step++
 	}
-	return wire.Moment{Order: c.order, Time: w.network.clock, Step: step, Known: len(w.Passed), Way: hashing.Fold(w.seed, w.Tally.Hash)}
+	return wire.Moment{Order: c.order, Time: w.clocks.Now(), Step: step, Known: len(w.Verdict.Passed), Way: hashing.Fold(w.current.seed, w.Tally.Hash)}
 }
 
 // NoteBin takes the first hit of a bin in the run.
@@ -85,9 +88,9 @@ func (c *Chronicler) noteFault(s *course.Step) {
 	switch {
 	case s.Verb.IsLie():
 		f.Kind = lieKind
-	case s.Verb == course.Kill && s.Crash.Loses != course.LosesNothing:
+	case s.Verb == nemesis.Kill && s.Crash.Loses != course.LosesNothing:
 		f.Kind = powerCutKind
-	case s.Verb == course.Delay:
+	case s.Verb == nemesis.Delay:
 		f.Until += s.By
 	}
 	c.inForce = append(c.inForce, lastingFault{*s, len(c.chronicle.Faults)})
@@ -101,58 +104,25 @@ func (c *Chronicler) pass(d time.Duration) {
 	}
 	c.inForce = slices.DeleteFunc(c.inForce, func(l lastingFault) bool {
 		f := &c.chronicle.Faults[l.index]
-		if !c.w.isInForce(&l.Step, f.Began.Step) {
+		if !c.w.faults.isInForce(&l.Step, f.Began.Step) {
 			return true
 		}
-		f.Until, f.LastStep, f.IsAtEnd = c.w.network.clock, c.w.currentStep(), c.w.IsCrowded()
+		f.Until, f.LastStep, f.IsAtEnd = c.w.clocks.Now(), c.w.Tally.currentStep(), c.w.IsCrowded()
 		return false
 	})
 }
-
-// isInForce reports whether the fault of the step with an index still lasts, on all its nodes and links.
-func (w *World) isInForce(s *course.Step, event int) bool {
-	var lasts func(node int) bool
-	switch s.Verb {
-	case course.Kill:
-		lasts = func(node int) bool { return w.machines[node].process == nil }
-	case course.Pause:
-		lasts = func(node int) bool { return w.machines[node].paused }
-	case course.Hold, course.Block, course.Partition:
-		lasts = func(node int) bool { return s.To&^course.Only(node)&^w.network.held[node] == 0 }
-	case course.Lose, course.Postpone:
-		return slices.ContainsFunc(w.network.filters, func(f filter) bool { return f.event == event })
-	default:
-		return slices.ContainsFunc(w.troubles, func(t trouble) bool { return t.event == event })
-	}
-	for node := range s.Nodes.Each {
-		if !lasts(node) {
-			return false
-		}
-	}
-	return s.Nodes != 0
-}
-
-// IsCrowded reports whether a long fault has to end early. Messages pile up for a node that is paused, and during any
-// fault if the harness allows no losses.
-func (w *World) IsCrowded() bool {
-	const mostInFlight = 1000
-	return w.InFlight() >= mostInFlight || w.Tally.Full
-}
-
-// Crashed returns the nodes that have crashed in this run. Some harnesses tolerate no crash of a further one.
-func (w *World) Crashed() course.Set { return w.crashed }
 
 // noteCheck is called when a check looks at the nodes. Those that are stopping are out of its sight.
 func (c *Chronicler) noteCheck(name string, role wire.CheckRole) {
 	if c == nil || c.stoppedAt != 0 && role == wire.Ongoing {
 		return
 	}
-	if name == checkMild && c.w.Tally.Waived != "" { // the nodes may give up then
+	if name == check.Mild && c.w.Tally.Waived != "" { // the nodes may give up then
 		return
 	}
 	c.order++
-	check := c.check(name)
-	check.Made, check.Role = c.order, max(check.Role, role)
+	past := c.check(name)
+	past.Made, past.Role = c.order, max(past.Role, role)
 }
 
 // check returns the entry of a check, which it adds if need be.
@@ -170,12 +140,12 @@ func (c *Chronicler) check(name string) *wire.PastCheck {
 // noteFinal is noteCheck for some of the checks of a recovery, as far as the harness declares them and has not waived
 // them.
 func (c *Chronicler) noteFinal(isMade func(name string) bool) {
-	if c == nil || c.w.someAway() {
+	if c == nil || c.w.recovery.someAway() {
 		return
 	}
 	var buffer [16]string
 	for _, name := range c.finalChecks(buffer[:0]) {
-		isWaived := c.w.Tally.Waived != "" && name != checkReturned && name != checkStopped
+		isWaived := c.w.Tally.Waived != "" && name != check.Returns && name != check.Stops
 		if isMade(name) && !isWaived {
 			c.noteCheck(name, wire.Final)
 		}
@@ -183,14 +153,14 @@ func (c *Chronicler) noteFinal(isMade func(name string) bool) {
 }
 
 func (c *Chronicler) finalChecks(names []string) []string {
-	if len(c.w.flows) > 0 {
+	if c.w.checks.History.HasStreams() {
 		names = append(names, checkStreamEnd)
 	}
-	return c.w.spec.AppendRecoveryChecks(names)
+	return c.w.current.spec.Checks.AppendRecoveryNames(names)
 }
 
 // checkStreamEnd names the part of checkStream that the recovery makes. The other part compares the bytes as they arrive.
-const checkStreamEnd = checkStream + ", to its end"
+const checkStreamEnd = check.Stream + ", to its end"
 
 // noteWork is called when the recovery begins to wait for new work.
 func (c *Chronicler) noteWork() {
@@ -199,20 +169,20 @@ func (c *Chronicler) noteWork() {
 	}
 	demands := c.w.recovery.demands
 	c.noteFinal(func(name string) bool {
-		return name == checkProgress && demands.Progress || name == checkAnswered && len(demands.Answered) > 0 || name == checkDurable
+		return name == check.Progress && demands.Progress || name == check.Answers && len(demands.Answered) > 0 || name == check.Durable
 	})
 }
 
 // noteFinalState is called before each evaluation of the checks on the final state.
 func (c *Chronicler) noteFinalState() {
 	c.noteFinal(func(name string) bool {
-		return !slices.Contains([]string{checkProgress, checkAnswered, checkDurable, checkQuiet, checkStopped}, name)
+		return !slices.Contains([]string{check.Progress, check.Answers, check.Durable, check.GoesQuiet, check.Stops}, name)
 	})
 }
 
 // noteOnly is noteFinal for one check.
-func (c *Chronicler) noteOnly(check string) {
-	c.noteFinal(func(name string) bool { return name == check })
+func (c *Chronicler) noteOnly(only string) {
+	c.noteFinal(func(name string) bool { return name == only })
 }
 
 // noteStopping is called before the first node stops.
@@ -224,7 +194,7 @@ func (c *Chronicler) noteStopping() {
 
 // Chronicle returns that of the latest run, or nil if that has not begun. It is valid until the next run.
 func (c *Chronicler) Chronicle() *wire.Chronicle {
-	if c == nil || c.w.spec == nil || len(c.w.machines) != c.w.spec.Nodes {
+	if c == nil || c.w.current.spec == nil || len(c.w.Processes.machines) != c.w.current.spec.Nodes {
 		return nil
 	}
 	w, all := c.w, &c.chronicle
@@ -235,7 +205,7 @@ func (c *Chronicler) Chronicle() *wire.Chronicle {
 	c.closeChecks()
 	c.dateVisits()
 	all.Cost = uint64(w.Tally.Tasks) + 1
-	all.Waived = w.Tally.Waived != "" && w.violation == nil && w.Unjudged() == ""
+	all.Waived = w.Tally.Waived != "" && w.Verdict.violation == nil && w.Unjudged() == ""
 	return all
 }
 
@@ -281,30 +251,20 @@ func (c *Chronicler) dateVisits() {
 // one direction.
 func (c *Chronicler) appendKinds(kinds []wire.FaultKind) []wire.FaultKind {
 	w := c.w
-	for verb := range course.Verbs {
-		needs := course.Step{Verb: verb}.Needs(w.spec.Nodes)
+	for verb := range nemesis.Verbs {
+		needs := course.Step{Verb: verb}.Needs(w.current.spec.Nodes)
 		if needs == 0 { // it is no fault
 			kinds = append(kinds, wire.FaultKind{})
 			continue
 		}
-		k, isAllowed := wire.FaultKind{Name: verb.Word()}, w.allows(needs) && w.Suits(verb)
-		switch verb {
-		case course.Kill, course.Pause:
-			k.Needed, k.IsAbsence = isAllowed, true
-		case course.Partition:
-			k.Needed, k.IsAbsence = isAllowed && w.spec.Nodes > 1, true
-		case course.Hold, course.Block:
-			k.IsAbsence = true
-		case course.Lose, course.Duplicate, course.Reorder, course.Advance, course.Reset:
-			k.Needed = isAllowed && w.spec.Nodes > 1
-		case course.Stall, course.Fail, course.SlowDisk, course.FailDisk:
-			k.Needed = isAllowed
-		}
+		k, isAllowed := wire.FaultKind{Name: verb.Word()}, w.current.allows(needs) && w.Suits(verb)
+		k.Needed = isAllowed && verb.Is(nemesis.Tried) && (w.current.spec.Nodes > 1 || !verb.Is(nemesis.NeedsPeer))
+		k.IsAbsence = verb.Is(nemesis.Absence)
 		if k.Needed && k.IsAbsence {
-			k.Limit = w.spec.LongestFault
+			k.Limit = w.current.spec.LongestFault
 		}
 		kinds = append(kinds, k)
 	}
-	kinds[lieKind] = wire.FaultKind{Name: wire.Lie, Needed: w.spec.Faulty != 0 && w.allows(course.AllLies)}
-	return append(kinds, wire.FaultKind{Name: scenario.PowerCut.String(), Needed: w.allows(course.Crashes), IsAbsence: true})
+	kinds[lieKind] = wire.FaultKind{Name: wire.Lie, Needed: w.current.spec.Faulty != 0 && w.current.allows(nemesis.AllLies)}
+	return append(kinds, wire.FaultKind{Name: scenario.PowerCut.String(), Needed: w.current.allows(nemesis.Crashes), IsAbsence: true})
 }

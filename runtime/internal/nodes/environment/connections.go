@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 )
@@ -15,7 +16,7 @@ import (
 // Host returns the sockets of the process. The method names the caller in an error.
 func (p *Process) Host(method string) *sockets.Host {
 	p.allowBlocking(method)
-	if p.machine.w.spec.Twins > 0 {
+	if p.machine.w.current.spec.Twins > 0 {
 		p.Refuse("%s does not work with twins, which would share an address (write c.Lies &^= nodes.Twins)", method)
 		p.tryHalt()
 	}
@@ -30,15 +31,23 @@ func (p *Process) ensureHost() *sockets.Host {
 		p.host = &sockets.Host{
 			Node:         p.ID(),
 			Machine:      kernel{p},
-			Nodes:        len(w.machines),
+			Nodes:        len(w.Processes.machines),
 			Starts:       int(p.machine.crashes),
-			Window:       w.spec.Window,
-			Splits:       hashing.Mix(w.seed)%splittingRuns == 1,
-			FirstPause:   4 * w.Latency(),
-			LongestPause: w.spec.Timeout,
+			Window:       w.current.spec.Window,
+			Splits:       hashing.Mix(w.current.seed)%splittingRuns == 1,
+			FirstPause:   4 * w.current.latency(),
+			LongestPause: w.current.spec.Timeout,
 		}
 	}
 	return p.host
+}
+
+// Attends is [sockets.Host.Attends], also for a process without sockets.
+func (p *Process) Attends(peer int) (read int, ok bool) {
+	if p.host == nil {
+		return 0, false
+	}
+	return p.host.Attends(peer)
 }
 
 // allowBlocking lets messages reach the process while Start blocks. Without goroutines nothing can block, so it then
@@ -59,13 +68,13 @@ func (k kernel) MayAct() bool { return k.mayAct() }
 
 func (k kernel) Transmit(to int, p *sockets.Packet) {
 	if k.survives(course.Send, p) {
-		k.machine.w.HasConns = k.machine.w.HasConns || p.IsSegment() && to != k.ID()
-		k.machine.w.send(k.ID(), to, p)
+		k.machine.w.Learned.HasConns = k.machine.w.Learned.HasConns || p.IsSegment() && to != k.ID()
+		k.machine.w.transport.send(k.ID(), to, p)
 	}
 }
 
 func (k kernel) Schedule(d time.Duration, f func()) {
-	k.machine.timers.add(timer{due: k.machine.after(d), f: f})
+	k.machine.timers.Add(clock.Timer{Due: k.machine.after(d), Call: f})
 }
 
 func (k kernel) NoteRead(from int) { k.machine.hearFrom(from) }
@@ -77,9 +86,9 @@ func (p *Process) endSockets(c course.Crash) {
 		return
 	}
 	w := p.machine.w
-	p.host.End(p.machine.staysUp, func(to int, packet *sockets.Packet) { w.send(p.ID(), to, packet) })
-	for id := range (w.all() &^ course.Only(p.ID())).Each {
-		if h := w.hostOf(id); h != nil {
+	p.host.End(p.machine.staysUp, func(to int, packet *sockets.Packet) { w.transport.send(p.ID(), to, packet) })
+	for id := range (w.current.all() &^ course.Only(p.ID())).Each {
+		if h := w.Processes.hostOf(id); h != nil {
 			h.NoticeEnd(p.host)
 		}
 	}
@@ -87,9 +96,9 @@ func (p *Process) endSockets(c course.Crash) {
 
 // refuseFirst hands the first packet of a link to a machine that is up without sockets, and reports whether it has. Its
 // process has been killed, or has opened none yet.
-func (w *World) refuseFirst(from, to int) bool {
-	m := &w.machines[to]
-	first := w.network.links.First(from, to)
+func (tr *transport) refuseFirst(from, to int) bool {
+	m := &tr.processes.machines[to]
+	first := tr.network.Links.First(from, to)
 	if e, ok := first.(*envelope); ok {
 		first = e.message
 	}
@@ -98,34 +107,26 @@ func (w *World) refuseFirst(from, to int) bool {
 	if !isPacket || !isUp || from == to || packet.AwaitsConnect(m.process != nil) {
 		return false
 	}
-	w.takeArriving(from, to)
+	tr.takeArriving(from, to)
 	if answer := packet.Refuse(); answer != nil {
-		w.send(to, from, answer)
+		tr.send(to, from, answer)
 	}
 	return true
 }
 
-// hostOf returns the sockets of a node, or nil.
-func (w *World) hostOf(id int) *sockets.Host {
-	if p := w.machines[id].process; p != nil {
-		return p.host
-	}
-	return nil
-}
-
 // resetStreams breaks both ends of the streams on the links of a step, and reports whether there were any.
-func (w *World) resetStreams(s course.Step) (acted bool) {
+func (tr *transport) resetStreams(s course.Step) (acted bool) {
 	for from := range s.Nodes.Each {
 		for to := range (s.To &^ course.Only(from)).Each {
 			for _, ends := range [...][2]int{{from, to}, {to, from}} {
-				if h := w.hostOf(ends[0]); h != nil && h.Reset(ends[1]) {
-					w.machines[ends[0]].traceName("loses its connections to ", course.Name(ends[1]))
-					w.forgiveDebts(ends[1], ends[0])
+				if h := tr.processes.hostOf(ends[0]); h != nil && h.Reset(ends[1]) {
+					tr.processes.machines[ends[0]].traceName("loses its connections to ", course.Name(ends[1]))
+					tr.noteBroken(ends[1], ends[0])
 					acted = true
 				}
 			}
 		}
 	}
-	w.fire(s.Nodes | s.To)
+	tr.processes.fire(s.Nodes | s.To)
 	return acted
 }

@@ -30,7 +30,7 @@ func (p *Process) call(t task) {
 	if t.kind == resuming {
 		p.machine.wakeDue()
 	} else {
-		p.coroutine = w.takeCoroutine()
+		p.coroutine = w.Processes.takeCoroutine()
 		p.coroutine.process = p
 		p.coroutine.task = t
 	}
@@ -44,14 +44,14 @@ func (p *Process) call(t task) {
 		p.abandonTask()
 	case c.process == nil:
 		p.coroutine = nil
-		w.idle = append(w.idle, c)
+		w.Processes.idle = append(w.Processes.idle, c)
 	}
 }
 
-func (w *World) takeCoroutine() *coroutine {
-	if last := len(w.idle) - 1; last >= 0 {
-		c := w.idle[last]
-		w.idle = w.idle[:last]
+func (ps *Processes) takeCoroutine() *coroutine {
+	if last := len(ps.idle) - 1; last >= 0 {
+		c := ps.idle[last]
+		ps.idle = ps.idle[:last]
 		return c
 	}
 	c := new(coroutine)
@@ -112,15 +112,15 @@ func (p *Process) abandonTask() {
 }
 
 // stopCoroutines leaves no goroutine behind after a run.
-func (w *World) stopCoroutines() {
-	for id := range w.machines {
-		if p := w.machines[id].process; p != nil && p.coroutine != nil {
+func (ps *Processes) stopCoroutines() {
+	for id := range ps.machines {
+		if p := ps.machines[id].process; p != nil && p.coroutine != nil {
 			p.ended = true
 			p.abandonTask()
 		}
 	}
-	for _, c := range w.idle {
+	for _, c := range ps.idle {
 		c.stop()
 	}
-	w.idle = w.idle[:0]
+	ps.idle = ps.idle[:0]
 }

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/disk"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -18,29 +20,29 @@ import (
 const nowhere = "/dev/null/no-directory"
 
 // Dir returns the node's directory.
-func (p *Process) Dir() string {
-	if !p.mayAct() {
+func (s *Storage) Dir() string {
+	if !s.p.mayAct() {
 		return nowhere
 	}
-	w := p.machine.w
+	w := s.p.machine.w
 	switch {
-	case p.dir != "":
-		return p.dir
+	case s.dir != "":
+		return s.dir
 	case w.Scheduler == nil:
-		p.Refuse("env.Dir needs the simulator (write c.Goroutines = true, or keep the data in a file of nodes.Open)")
-	case w.running == nil:
-		p.Refuse("a check is the first to call env.Dir (call it in c.Start)")
+		s.p.Refuse("env.Dir needs the simulator (write c.Goroutines = true, or keep the data in a file of nodes.Open)")
+	case w.turn.running == nil:
+		s.p.Refuse("a check is the first to call env.Dir (call it in c.Start)")
 	default:
-		return p.mount()
+		return s.mount()
 	}
 	return nowhere
 }
 
-func (p *Process) mount() string {
-	w := p.machine.w
+func (s *Storage) mount() string {
+	w := s.p.machine.w
 	var syncing string // the file of the latest sync
-	isOwnCall := func() bool { return p.isWorking() && !w.Trail.sync.isRunning }
-	dir, err := w.Scheduler.Mount(p.ID(), goroutines.DiskHooks{
+	isOwnCall := func() bool { return s.p.isWorking() && !w.Trail.sync.isRunning }
+	dir, err := w.Scheduler.Mount(s.p.ID(), goroutines.DiskHooks{
 		Before: func(isSync bool, file string) {
 			call := course.Write
 			if isSync {
@@ -48,35 +50,35 @@ func (p *Process) mount() string {
 				syncing = file
 			}
 			if isOwnCall() {
-				p.survives(call, &File{name: file})
+				s.p.survives(call, &disk.File{Name: file})
 			}
 		},
 		Wait: func(d time.Duration) {
 			if !w.Trail.sync.isRunning {
-				p.awaitKernel(d, syncing)
+				s.awaitKernel(d, syncing)
 			}
 		},
-		Fails: func() bool { return isOwnCall() && p.machine.suffers(course.FailDisk, "") != nil },
+		Fails: func() bool { return isOwnCall() && s.p.machine.suffers(nemesis.FailDisk, "") != nil },
 	})
 	if err != nil {
-		p.Refuse("env.Dir: %v", err)
+		s.p.Refuse("env.Dir: %v", err)
 		return nowhere
 	}
-	p.dir = dir
+	s.dir = dir
 	draw.SetOwnDisk(true)
-	w.hasFiles = true
-	w.HasDirs = true
+	w.current.hasFiles = true
+	w.Learned.HasDirs = true
 	return dir
 }
 
 // awaitKernel is called when the kernel would sleep. The pace of the run decides how long a sync takes. But a longer sleep
 // stays: with it the kernel slows down a node that retries failing calls without a pause.
-func (p *Process) awaitKernel(d time.Duration, file string) {
+func (s *Storage) awaitKernel(d time.Duration, file string) {
 	const longestSync = 5 * time.Millisecond
-	if d > longestSync && p.mayHold() {
-		p.holdFor(d)
+	if d > longestSync && s.p.mayDelay() {
+		s.p.waitFor(d)
 	} else {
-		p.awaitSync(file)
+		s.p.awaitSync(file)
 	}
 }
 
@@ -95,7 +97,7 @@ func (m *machine) crashDirectory(c course.Crash, seed uint64) []string {
 	}
 	losses := m.w.Scheduler.CrashDisk(m.id, goroutines.DiskLoss{Kind: diskLosses[c.Loses], File: c.File, Seed: seed})
 	if len(losses) > 0 {
-		m.w.addPoint(m.id, wire.Point{Kind: wire.PointLost})
+		m.w.Trail.addPoint(m.id, wire.Point{Kind: wire.PointLost})
 	}
 	return losses
 }

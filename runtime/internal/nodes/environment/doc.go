@@ -1,32 +1,40 @@
 //go:build go1.27
 
-// Package environment plays the runs of a harness of nodes. Its [World] has all that lies outside a node: the
-// network, the clocks, the disks and the checks. Package nodes gives it types, and package course says what a run
-// consists of.
+// Package environment plays the runs of a harness of nodes. Its [World] has all that lies outside a node. Package nodes
+// gives it types, and package course says what a run consists of.
 //
-// A run starts all nodes, takes its steps (steps.go), and ends with the recovery (recovery.go), in which there are
-// no faults and the checks of liveness have to come true. A node acts only when the world calls it (process.go).
-// A step can wait for a protocol state (trigger.go), and a search can add steps while the run goes on (course.go).
+// A run (play.go) starts all nodes, takes its steps, and ends with the recovery, in which there are no faults and the
+// checks of liveness have to come true. A node acts only when the world calls it (task.go), and asks the world for
+// something through its [Process].
 //
-// The annotations that nodes pass, and the events of the world, are matched with suspicions (passage.go).
+// # The parts of a world
 //
-// The work of a node takes time (work.go), and the world can hold it in the middle of that work (hold.go): during a
-// sync, at a lock or a channel (place.go), or in a callback (trouble.go). Other events go on meanwhile (inbox.go).
+// The network, the clocks, the disk and the checks are packages of their own, which know nothing of the world. The other
+// parts are types of this package:
 //
-// Messages also carry the packets of connections (connections.go) and blocking calls (call.go).
+//	Options    what the caller has set, such as the known failures
+//	Learned    what the nodes have shown of themselves in all runs
+//	current    the harness, the course and the seed of this run
+//	turn       the event that a node is handling
+//	Processes  the machines, each with its process, timers and disk
+//	stepper    takes the steps, and lets time pass
+//	transport  carries messages, also the packets of connections and blocking calls
+//	messages   copies, names and describes them
+//	Liars      changes what faulty nodes send
+//	faults     the faults in force, and how severe they have been
+//	Triggers   lets a step wait for a protocol state, and a search add steps there
+//	Places     the locks, channels and callbacks at which a goroutine can be delayed
+//	recovery   ends the faults, and polls the checks
+//	watchdog   finds hangs and deadlocks
+//	passages   matches suspicions
+//	Verdict    how the run has ended
 //
-// The checks are listed in spec.go. They judge what nodes decide (decisions.go, slots.go), their answers (requests.go,
-// registers.go), streams (flow.go, leftovers.go, hangup.go), nodes that hear nothing (silence.go), quiet and stopped nodes (idle.go),
-// mild faults (mild.go), rejections without faults (health.go) and storms (storm.go).
+// Five more only record a run: a [Tally] for the search, a [Ledger] for the replay of a scenario, a [Trail] for an
+// experiment, a [Chronicler] for the answer to a goal, and the timeline for people.
 //
-// A run counts only if some check has had something to judge (subjects.go).
-//
-// Faulty nodes are not judged (faulty.go), and steps change what they send (lies.go, sign.go, known.go).
-//
-// A run goes on past a known failure (passed.go). Otherwise it ends where it fails, also in the middle of work
-// (halt.go): in an endless loop (hang.go), or at a deadlock of a node with goroutines (stuck.go) or without
-// (blocked.go). To explain a failure, a run can differ from its course (experiment.go, spare.go), and record what the
-// nodes do (trail.go) and which message has led to which (history.go).
+// The work of a node takes time (work.go), and the world can delay it in the middle of that work (delay.go): during a
+// sync, at a lock or a channel, or in a callback. Other events go on meanwhile (inbox.go). A run goes on past a known
+// failure (passed.go). Otherwise it ends where it fails, also in the middle of work (halt.go).
 //
 // The world has no locks, because one goroutine runs at a time. It keeps its memory between runs, so that an event
 // allocates only the copies of messages and records.

@@ -14,13 +14,10 @@ import (
 func (p *Process) IsFaulty() bool { return p.machine.isFaulty }
 
 // Identity returns the ID that the node has in the protocol. Only that of a twin differs from [Process.ID].
-func (p *Process) Identity() int { return p.machine.w.spec.Identity(p.ID()) }
+func (p *Process) Identity() int { return p.machine.w.current.spec.Identity(p.ID()) }
 
 // isJudged is like mayAct for a call that states something to a check.
 func (p *Process) isJudged() bool { return p.mayAct() && !p.IsFaulty() }
-
-// honest returns the nodes of a set that are not faulty.
-func (w *World) honest(nodes course.Set) course.Set { return nodes &^ w.spec.Faulty }
 
 // workUnjudged is [Process.work] for a faulty node, which exits if it panics.
 func (p *Process) workUnjudged(t task) {
@@ -34,10 +31,10 @@ func (p *Process) workUnjudged(t task) {
 		}
 		panicked := run.PanicOf(value)
 		blocksOthers := m.w.Scheduler != nil && m.w.Scheduler.LeftLocked // which would then be blamed
-		if m.w.over || isMistake(panicked) || blocksOthers {
+		if m.w.Verdict.over || isMistake(panicked) || blocksOthers {
 			panic(panicked)
 		}
-		m.w.running = nil
+		m.w.turn.running = nil
 		if !p.ended {
 			m.breakDown("panics")
 		}
@@ -48,9 +45,9 @@ func (p *Process) workUnjudged(t task) {
 // breakDown ends the process of a faulty node that has panicked or hangs. If the node calls it, it does not return.
 func (m *machine) breakDown(how string) {
 	const mostRestarts = 3 // a hang costs much time
-	m.w.Tally.Breakdowns++
+	m.w.Tally.Liars.Breakdowns++
 	m.trace(how + ", which is not judged")
-	m.exit(m.w.Tally.Breakdowns <= mostRestarts)
+	m.exit(m.w.Tally.Liars.Breakdowns <= mostRestarts)
 }
 
 // mostOfFaulty bounds the timers that a faulty node fires at once, and its messages on a link that is not cut. A node that
@@ -61,20 +58,14 @@ const mostOfFaulty = maxWaiting / 4
 // down after its task.
 func (m *machine) floods(to int) bool {
 	w := m.w
-	waiting := len(w.liars.outbox)
-	for from := range w.spec.WithTwins(course.Only(w.spec.Identity(m.id))).Each {
-		if !w.network.held[from].Has(to) {
-			waiting += w.Waiting(from, to)
+	waiting := len(w.Liars.outbox)
+	for from := range w.current.spec.WithTwins(course.Only(w.current.spec.Identity(m.id))).Each {
+		if !w.Network.Stalled(from).Has(to) {
+			waiting += w.Network.Waiting(from, to)
 		}
 	}
-	if !w.network.held[m.id].Has(to) && waiting >= mostOfFaulty {
+	if !w.Network.Stalled(m.id).Has(to) && waiting >= mostOfFaulty {
 		m.hasFlooded = true
 	}
 	return m.hasFlooded
-}
-
-// isSilentTwin reports whether a node is a twin, and c.Quiet or the check for storms is counting messages. Honest nodes
-// would otherwise answer one peer twice.
-func (w *World) isSilentTwin(node int) bool {
-	return w.spec.IsTwin(node) && (w.recovery.traffic != nil || w.network.storm.limit == mostInStorm)
 }

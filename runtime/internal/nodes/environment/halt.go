@@ -13,41 +13,26 @@ import (
 // This file ends a run in the middle of a node's work. A panic would not do: the library may recover from it, or block
 // in a deferred call.
 
-// onViolation is called before a violated annotation panics. In a node it does not return.
-func (w *World) onViolation(v *probe.Violation) {
-	p := w.running
-	if p == nil { // a check has called the library
-		return
-	}
-	if w.violation == nil && w.violated == nil {
-		probe.Violated(v.Oracle)
-		w.violated = run.PanicOf(v)
-		w.over = true
-		w.traceRivals(v)
-	}
-	p.tryHalt()
-}
-
 // tryHalt halts the node, in a run that is over. It returns in a check, and also while the goroutine holds a lock in a
 // package variable, which has to be released for the next run.
 func (p *Process) tryHalt() {
 	w := p.machine.w
-	if w.running != nil && !p.ended && (w.Scheduler == nil || w.Scheduler.MayStop()) {
-		w.running.halt()
+	if w.turn.running != nil && !p.ended && (w.Scheduler == nil || w.Scheduler.MayStop()) {
+		w.turn.running.halt()
 	}
 }
 
 // haltIfOver is tryHalt after a failure, which may be known.
 func (p *Process) haltIfOver() {
-	if p.machine.w.over {
+	if p.machine.w.Verdict.over {
 		p.tryHalt()
 	}
 }
 
-// fail is [World.fail] for code that a node calls. It also halts the node, unless the failure is known.
+// fail is [Verdict.fail] for code that a node calls. It also halts the node, unless the failure is known.
 func (p *Process) fail(check, state, format string, args ...any) {
 	if p.isJudged() {
-		p.machine.w.fail(check, state, format, args...)
+		p.machine.w.Verdict.fail(check, state, format, args...)
 		p.haltIfOver()
 	}
 }
@@ -63,7 +48,7 @@ func (p *Process) Violated(check, detail string) {
 // halt ends the calling goroutine and its node, in a run that is over.
 func (p *Process) halt() {
 	w := p.machine.w
-	w.halted = true
+	w.Verdict.halted = true
 	if w.Scheduler != nil {
 		w.Scheduler.KillCaller()
 		return
@@ -73,20 +58,20 @@ func (p *Process) halt() {
 }
 
 // keepFirstFailure is deferred by a run. The first failure counts, whatever the node does in the rest of its event.
-func (w *World) keepFirstFailure() {
-	if p := w.running; p != nil { // it has panicked
-		w.running = nil
-		w.noteEdges(p.ID())
+func (v *Verdict) keepFirstFailure() {
+	if p := v.turn.running; p != nil { // it has panicked
+		v.turn.running = nil
+		v.trail.noteEdges(p.ID())
 	}
 	switch {
-	case w.violated != nil:
+	case v.violated != nil:
 		_ = recover()
-		panic(w.violated)
-	case w.violation != nil, w.mistake != nil, w.halted:
+		panic(v.violated)
+	case v.violation != nil, v.mistake != nil, v.halted:
 		_ = recover()
 	default:
 		if value := recover(); value != nil {
-			w.refuseOrPanic(run.PanicOf(value))
+			v.refuseOrPanic(run.PanicOf(value))
 		}
 	}
 }
@@ -101,14 +86,14 @@ func isMistake(p *run.Panic) bool {
 }
 
 // refuseOrPanic goes on with a panic, unless that is a mistake.
-func (w *World) refuseOrPanic(p *run.Panic) {
+func (v *Verdict) refuseOrPanic(p *run.Panic) {
 	switch {
 	case !isMistake(p):
 		panic(p)
 	case p.Value == ErrNoReceive:
-		w.Refuse(ErrNoReceive)
+		v.Refuse(ErrNoReceive)
 	default:
-		w.Refuse(errors.New(placeOf(p) + "a node uses the *testing.F, which does not work during a run (write env.T() in place of f)"))
+		v.Refuse(errors.New(placeOf(p) + "a node uses the *testing.F, which does not work during a run (write env.T() in place of f)"))
 	}
 }
 
@@ -118,4 +103,19 @@ func placeOf(p *run.Panic) string {
 		return calls[0].Pos + ": "
 	}
 	return ""
+}
+
+// onViolation is called before a violated annotation panics. In a node it does not return.
+func (v *Verdict) onViolation(violation *probe.Violation) {
+	p := v.turn.running
+	if p == nil { // a check has called the library
+		return
+	}
+	if v.violation == nil && v.violated == nil {
+		probe.Violated(violation.Oracle)
+		v.violated = run.PanicOf(violation)
+		v.over = true
+		v.timeline.traceRivals(violation)
+	}
+	p.tryHalt()
 }

@@ -34,7 +34,7 @@ type spin struct {
 	event    uint64
 	laps     int
 	began    time.Duration // the CPU time of the process after the first lap
-	isLate   bool          // the event has used up World.LongestEvent
+	isLate   bool          // the event has used up Options.LongestEvent
 	examined bool          // an early look has found no function that has hung before
 	rounds   int           // how often all goroutines that could run have had a turn because of a loop
 
@@ -50,15 +50,15 @@ type hangs struct {
 }
 
 // onIterations is called from a loop, and returns after how many iterations to call it again.
-func (w *World) onIterations() int {
-	h := &w.hangs
-	p := w.running
+func (wd *watchdog) onIterations() int {
+	h := &wd.hangs
+	p := wd.turn.running
 	switch {
 	case p == nil || p.ended:
 		return lap
-	case h.event != w.event:
+	case h.event != wd.turn.event:
 		h.mostLaps = max(h.mostLaps, h.laps)
-		h.spin = spin{event: w.event}
+		h.spin = spin{event: wd.turn.event}
 		return lap
 	case h.samplesLeft > 0:
 		return p.sampleLoop()
@@ -67,7 +67,7 @@ func (w *World) onIterations() int {
 	if h.laps == 1 {
 		h.began = posix.CPU()
 	}
-	h.isLate = posix.CPU()-h.began >= w.LongestEvent
+	h.isLate = posix.CPU()-h.began >= wd.options.LongestEvent
 	mayHangAgain := len(h.endless) > 0 && !h.examined && h.laps >= max(leastLaps, lapsFactor*h.mostLaps)
 	if h.isLate || mayHangAgain {
 		h.samplesLeft = samples
@@ -80,7 +80,7 @@ func (w *World) onIterations() int {
 // sampleLoop notes the stack of one iteration. After the last sample it ends the run, if the loop counts as endless.
 func (p *Process) sampleLoop() (iterations int) {
 	w := p.machine.w
-	h := &w.hangs
+	h := &w.watchdog.hangs
 	var buffer [64]uintptr
 	stack := buffer[:runtime.Callers(0, buffer[:])]
 	if h.outermost == nil || len(stack) < len(h.outermost) {
@@ -105,10 +105,10 @@ func (p *Process) sampleLoop() (iterations int) {
 		p.machine.breakDown("does not leave a loop in " + calls[0].Short())
 		return lap
 	}
-	if w.violation == nil { // the loop may have filled a link, which has ended the run
-		w.over = false
-		w.failFatally(wire.NodeHangCheck, "in "+calls[0].Short(), "%s does not leave a loop %s\n(if it needs more than %v of CPU time, raise -timeout)",
-			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), w.LongestEvent.Round(time.Millisecond))
+	if w.Verdict.violation == nil { // the loop may have filled a link, which has ended the run
+		w.Verdict.over = false
+		w.Verdict.failFatally(wire.NodeHangCheck, "in "+calls[0].Short(), "%s does not leave a loop %s\n(if it needs more than %v of CPU time, raise -timeout)",
+			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), w.Options.LongestEvent.Round(time.Millisecond))
 	}
 	p.halt()
 	return lap
@@ -118,13 +118,13 @@ func (p *Process) sampleLoop() (iterations int) {
 // It reports whether some goroutine has run.
 func (p *Process) letOthersRun() bool {
 	w := p.machine.w
-	h := &w.hangs
-	if w.Scheduler == nil || w.over || !p.isWorking() {
+	h := &w.watchdog.hangs
+	if w.Scheduler == nil || w.Verdict.over || !p.isWorking() {
 		return false
 	}
 	rounds := h.rounds
 	h.spin = spin{event: h.event, rounds: rounds}
-	if p.awaitHeld() {
+	if p.awaitDelayed() {
 		return true
 	}
 	if rounds >= yields || !w.Scheduler.OthersCanRun() {

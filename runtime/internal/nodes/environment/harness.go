@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
+	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -25,7 +25,7 @@ type Describer func(choose func(course.Setting) int) (*Spec, error)
 // format of the inputs. A Spec, in contrast, describes the nodes for one choice of settings.
 type Harness struct {
 	course.Vocabulary
-	Format   *sim.Format
+	Layout   probe.Layout // of the byte inputs
 	Describe Describer
 	Calls    wire.Calls // empty in plain go test, where nobody has read the source
 
@@ -60,8 +60,8 @@ func NewHarness(describe Describer, setFlag scenario.Choices) (*Harness, error) 
 			return nil, fmt.Errorf("-set: %w", err)
 		}
 	}
-	h.Format = h.Vocabulary.Format()
-	h.Format.Nodes = h.nodesOf
+	h.Layout = h.Vocabulary.Layout()
+	h.Layout.Nodes = h.nodesOf
 	return h, nil
 }
 
@@ -134,6 +134,15 @@ func (h *Harness) SpecOf(header course.Header) (*Spec, error) {
 	return spec, h.checkNames(spec)
 }
 
+// FromBytes sets c to the course of a byte input, and returns the Spec for its settings.
+func (h *Harness) FromBytes(c *course.Course, input []byte) (*Spec, error) {
+	spec, err := h.SpecOf(h.HeaderOf(input))
+	if err == nil {
+		h.Vocabulary.FromBytes(c, input, &spec.Setup)
+	}
+	return spec, err
+}
+
 // SpecWith returns the Spec for the settings of a scenario. A setting that the scenario omits has its value from -set,
 // or else its first value.
 func (h *Harness) SpecWith(chosen scenario.Choices) (*Spec, error) {
@@ -171,7 +180,7 @@ func (h *Harness) checkNames(spec *Spec) error {
 
 // nodesOf returns the number of nodes in a run with the given header.
 func (h *Harness) nodesOf(header []byte) int {
-	spec, err := h.SpecOf(header)
+	spec, err := h.SpecOf(h.HeaderOf(header))
 	if err != nil {
 		return 1 // the run reports the error
 	}

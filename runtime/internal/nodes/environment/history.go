@@ -2,12 +2,6 @@
 
 package environment
 
-import (
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/sim"
-	"github.com/ijongo/ijongo/runtime/tool/probe"
-)
-
 // A history links the records of a timeline, so that a diagram can show the messages that have led to a decision.
 // See the fields ID and After of wire.Record.
 type history struct {
@@ -47,49 +41,10 @@ func (h *history) beginTask(kind taskKind) {
 	}
 }
 
-// contrast notes the two statements of the run's first disagreement.
-func (h *history) contrast(own, earlier statement) {
+// contrast notes the records of the two statements of the run's first disagreement.
+func (h *history) contrast(own, earlier int) {
 	if h.own == 0 {
-		h.own = own.record
-		h.rival = earlier.record
+		h.own = own
+		h.rival = earlier
 	}
-}
-
-// onStatement logs the first value of a key of an agree annotation, or a value that differs.
-func (w *World) onStatement(key uint64, text string) {
-	if w.running == nil {
-		return
-	}
-	h := &w.history
-	own := statement{record: w.running.machine.traceNamedStatement("agree", "says that %s", text)}
-	if first, isKnown := h.stated[key]; isKnown {
-		h.contrast(own, statement{record: first})
-	} else if h.stated == nil {
-		h.stated = map[uint64]int{key: own.record}
-	} else {
-		h.stated[key] = own.record
-	}
-}
-
-// enqueue puts the message that was just sent or taken on a link.
-func (w *World) enqueue(links *sim.Network, from, to int, message any) {
-	if probe.Tracing() || w.Trail.on || w.history.taken.lies != nil {
-		message = &envelope{w.history.taken, message}
-	}
-	w.network.busy[from] |= course.Only(to)
-	links.Send(from, to, message)
-	if links.Waiting(from, to) > w.network.storm.limit {
-		w.noteOverflow()
-	}
-}
-
-// dequeue takes the first message of a link.
-func (w *World) dequeue(links *sim.Network, from, to int) any {
-	message := links.Take(w.link(from, to))
-	if e, ok := message.(*envelope); ok {
-		w.history.taken = e.origin
-		return e.message
-	}
-	w.history.taken.lies = nil
-	return message
 }

@@ -6,8 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/network"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -19,21 +22,21 @@ import (
 // waits in its backlog.
 
 // takeArriving removes the first message from a link, and records its arrival.
-func (w *World) takeArriving(from, to int) any {
-	message := w.dequeue(&w.network.links, from, to)
-	w.traceMessage(wire.MessageArrived, "", from, to, message)
-	w.Tally.Messages++
-	w.noteMessage(message)
-	w.noteArrival(to, message)
-	if w.spec.Faulty.Has(to) {
-		w.hear(from, to, message)
+func (tr *transport) takeArriving(from, to int) any {
+	message := tr.dequeue(&tr.network.Links, from, to)
+	tr.timeline.traceMessage(wire.MessageArrived, "", from, to, message)
+	tr.tally.Messages++
+	tr.ledger.noteMessage(message)
+	tr.trail.noteArrival(to, message)
+	if tr.current.spec.Faulty.Has(to) {
+		tr.liars.hear(from, to, message)
 	}
-	w.machines[to].hearFrom(from)
+	tr.processes.machines[to].hearFrom(from)
 	if p, ok := message.(*sockets.Packet); ok && p.Kind() == "RST" { // TCP may drop data then
-		w.forgiveDebts(from, to)
+		tr.noteBroken(from, to)
 	}
-	if w.spec.IsTwin(to) {
-		w.Tally.ToTwins++
+	if tr.current.spec.IsTwin(to) {
+		tr.tally.Liars.ToTwins++
 	}
 	return message
 }
@@ -51,14 +54,14 @@ func (p *Process) receive(from int, message any) {
 		return
 	}
 	hasStarted := p.machine.node != nil // c.Start has returned
-	sender := p.machine.w.spec.Identity(from)
+	sender := p.machine.w.current.spec.Identity(from)
 	p.receiving[from]++
 	switch {
 	case isResponse, isCall && (hasStarted || p.handle != nil): // c.Start may already make and serve calls
 		p.receiveCall(sender, call)
 	case hasStarted:
-		p.machine.w.watchSender()
-		p.machine.w.spec.Receive(p.machine.node, sender, message)
+		p.machine.w.Liars.watchSender()
+		p.machine.w.current.spec.Receive(p.machine.node, sender, message)
 	default: // Process.do passes it on when c.Start returns
 		p.early = append(p.early, task{from: from, message: message})
 	}
@@ -68,44 +71,44 @@ func (p *Process) receive(from int, message any) {
 // mightOvertake reports whether the next message from a sender has to wait. It does if the link keeps its order and
 // the previous message is still in Receive, where its goroutine may be held.
 func (m *machine) mightOvertake(from int) bool {
-	keepsOrder := from == m.id || !m.w.allows(course.Reorderings)
-	return len(m.holds) > 0 && keepsOrder && m.process.receiving[from] > 0
+	keepsOrder := from == m.id || !m.w.current.allows(nemesis.Reorderings)
+	return len(m.delays) > 0 && keepsOrder && m.process.receiving[from] > 0
 }
 
 // deliverTogether lets each node with goroutines receive from all its links in one event, so that the calls of Receive
 // can interleave. It reports whether any message has arrived. The others stay in their batches.
-func (w *World) deliverTogether(receivers course.Set) bool {
-	before := w.Tally.Messages
+func (tr *transport) deliverTogether(receivers course.Set) bool {
+	before := tr.tally.Messages
 	for id := range receivers.Each {
-		m := &w.machines[id]
-		hasBatch := slices.ContainsFunc(w.network.due, func(b batch) bool { return b.to == id })
-		if hasBatch && m.receives() && !w.mustStop() {
+		m := &tr.processes.machines[id]
+		hasBatch := slices.ContainsFunc(tr.network.Due, func(b network.Batch) bool { return b.To == id })
+		if hasBatch && m.receives() && !tr.triggers.mustStop() {
 			m.run(task{kind: gathering})
 		}
 	}
-	return w.Tally.Messages > before
+	return tr.tally.Messages > before
 }
 
 // gather starts a goroutine for each link with a due batch.
 func (p *Process) gather() {
 	w := p.machine.w
-	for i := range w.network.due {
-		if b := &w.network.due[i]; b.to == p.ID() {
-			go p.receiveBatch(b, w.event)
+	for i := range w.Network.Due {
+		if b := &w.Network.Due[i]; b.To == p.ID() {
+			go p.receiveBatch(b, w.turn.event)
 		}
 	}
 }
 
 // receiveBatch receives the due messages of one link in order. If a call of Receive returns only in a later event, the
 // loop ends, because the batch is no longer its own.
-func (p *Process) receiveBatch(b *batch, event uint64) {
+func (p *Process) receiveBatch(b *network.Batch, event uint64) {
 	m := p.machine
 	w := m.w
 	goroutines.Acquire(p) // as in Process.do
-	for w.event == event && b.messages > 0 && !w.mustStop() && !m.mightOvertake(b.from) {
-		b.messages--
-		w.Tally.noteTask(m, receiving, b.from)
-		p.receive(b.from, w.takeArriving(b.from, b.to))
+	for w.turn.event == event && b.Messages > 0 && !w.Triggers.mustStop() && !m.mightOvertake(b.From) {
+		b.Messages--
+		w.Tally.noteTask(m, receiving, b.From)
+		p.receive(b.From, w.transport.takeArriving(b.From, b.To))
 		goroutines.LeaveLocks()
 	}
 }
@@ -123,7 +126,7 @@ type backlogged struct {
 func (m *machine) backlogMessages(from, messages int) {
 	i := slices.IndexFunc(m.backlog, func(b backlogged) bool { return b.messages > 0 && b.from == from })
 	if i < 0 {
-		m.backlog = append(m.backlog, backlogged{at: m.clock, from: from, messages: messages})
+		m.backlog = append(m.backlog, backlogged{at: m.now(), from: from, messages: messages})
 	} else {
 		m.backlog[i].messages = max(m.backlog[i].messages, messages)
 	}
@@ -132,7 +135,7 @@ func (m *machine) backlogMessages(from, messages int) {
 // nextBacklogged returns when the oldest entry of the backlog came.
 func (m *machine) nextBacklogged() time.Duration {
 	if len(m.backlog) == 0 {
-		return never
+		return clock.Never
 	}
 	return m.backlog[0].at
 }
@@ -147,13 +150,13 @@ func (m *machine) serveBacklog() {
 		m.serve(b.request)
 		return
 	}
-	isHeld := w.network.held[b.from].Has(m.id)
-	areGone := w.network.links.Waiting(b.from, m.id) == 0
-	if isHeld || areGone { // a fault has acted on the link meanwhile
+	isStalled := w.Network.Stalled(b.from).Has(m.id)
+	areGone := w.Network.Links.Waiting(b.from, m.id) == 0
+	if isStalled || areGone { // a fault has acted on the link meanwhile
 		return
 	}
 	if b.messages > 1 {
 		m.backlogMessages(b.from, b.messages-1)
 	}
-	w.deliverFirst(b.from, m.id)
+	w.transport.deliverFirst(b.from, m.id)
 }

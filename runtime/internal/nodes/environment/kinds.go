@@ -25,7 +25,7 @@ import (
 //     liars that value has to be a struct that is not sealed, because the field is often a signature.
 //   - Any other message has the name of its type.
 type messageKinds struct {
-	w      *World
+	ms     *messages
 	fields map[reflect.Type]int // caches fieldOf
 	known  map[kindKey]string   // caches the name of each key
 	names  []string             // the distinct names, in order of discovery
@@ -45,8 +45,8 @@ const (
 
 // of returns the kind of a message, and remembers it.
 func (k *messageKinds) of(message any) string {
-	if k.w.spec.Decode != nil && isOpenToLies(message) {
-		if decoded := k.w.decode(bodyOf(message)); decoded != nil {
+	if k.ms.current.spec.Decode != nil && isOpenToLies(message) {
+		if decoded := k.ms.decode(bodyOf(message)); decoded != nil {
 			message = decoded
 		}
 	}
@@ -70,7 +70,7 @@ func (k *messageKinds) ofContent(message any) string {
 		return name
 	}
 	// With liars, runs of bytes name kinds too. Their coverage must not show which run has first called a tag's String.
-	if k.w.spec.HasLiars {
+	if k.ms.current.spec.HasLiars {
 		defer copy(probe.Counters(), bytes.Clone(probe.Counters()))
 	}
 	name = key.name(isTag)
@@ -107,7 +107,7 @@ func (k *messageKinds) keyOf(v reflect.Value) (key kindKey, isTag bool) {
 }
 
 func (k *messageKinds) isLikeSignature(v reflect.Value) bool {
-	spec := k.w.spec
+	spec := k.ms.current.spec
 	held := v.Elem().Type()
 	return spec.HasLiars && (spec.Sealed.Has(v.Type()) || spec.Sealed.Has(held) || tamper.Target(held).Kind() != reflect.Struct)
 }

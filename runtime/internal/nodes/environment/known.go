@@ -29,40 +29,39 @@ const (
 )
 
 // Known returns the latest messages of the faulty nodes, the oldest first.
-func (w *World) Known() []Known { return w.liars.known }
+func (ls *Liars) Known() []Known { return ls.known }
 
 // remember adds a message, which nobody may change afterwards, and returns its kind.
-func (w *World) remember(message any, sender int, wasSent, isTrue bool) (kind string) {
-	l := &w.liars
-	if len(l.known) == mostKnown {
-		l.known = slices.Delete(l.known, 0, mostKnown/2)
+func (ls *Liars) remember(message any, sender int, wasSent, isTrue bool) (kind string) {
+	if len(ls.known) == mostKnown {
+		ls.known = slices.Delete(ls.known, 0, mostKnown/2)
 	}
 	if _, isDatagram := message.(*sockets.Packet); isDatagram { // whose address proves nothing
-		w.senderUse |= probe.IgnoresSender
+		ls.learned.senderUse |= probe.IgnoresSender
 	}
-	content, isDecoded := w.contentOf(message)
-	k := Known{Content: content, IsTrue: isTrue, Sender: w.spec.Identity(sender), WasSent: wasSent, message: message}
+	content, isDecoded := ls.messages.contentOf(message)
+	k := Known{Content: content, IsTrue: isTrue, Sender: ls.current.spec.Identity(sender), WasSent: wasSent, message: message}
 	if isDecoded {
-		k.Kind = w.kinds.ofContent(content)
+		k.Kind = ls.messages.kinds.ofContent(content)
 	} else {
-		k.Kind = w.kinds.ofContent(message)
+		k.Kind = ls.messages.kinds.ofContent(message)
 	}
-	l.known = append(l.known, k)
+	ls.known = append(ls.known, k)
 	return k.Kind
 }
 
 // hear notes a message that arrives at a faulty node.
-func (w *World) hear(from, to int, message any) {
+func (ls *Liars) hear(from, to int, message any) {
 	if from != to && isOpenToLies(message) {
-		w.remember(w.copyMessage(message), from, false, w.history.taken.lies == nil)
+		ls.remember(ls.messages.copyMessage(message), from, false, ls.timeline.history.taken.lies == nil)
 	}
 }
 
 // nthKnown returns the nth latest of the distinct messages of a kind that faulty nodes have sent, or else received. If
 // there are fewer it returns the oldest, and nil if there is none.
-func (w *World) nthKnown(kind string, wasSent bool, nth int) (message any) {
+func (ls *Liars) nthKnown(kind string, wasSent bool, nth int) (message any) {
 	var seen []uint64
-	for _, k := range slices.Backward(w.liars.known) {
+	for _, k := range slices.Backward(ls.known) {
 		if k.Kind != kind || k.WasSent != wasSent {
 			continue
 		}
@@ -78,8 +77,8 @@ func (w *World) nthKnown(kind string, wasSent bool, nth int) (message any) {
 }
 
 // earlier yields the latest known messages, the latest first.
-func (w *World) earlier(yield func(*tamper.Earlier) bool) {
-	known := w.liars.known
+func (ls *Liars) earlier(yield func(*tamper.Earlier) bool) {
+	known := ls.known
 	for i := len(known) - 1; i >= max(len(known)-mostEarlier, 0); i-- {
 		if !yield(&known[i].Earlier) {
 			return

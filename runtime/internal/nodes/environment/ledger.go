@@ -6,7 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/disk"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/network"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -16,16 +21,30 @@ import (
 // with a saved scenario shows whether the steps still test the same thing. Only [World.Follow] keeps a ledger, so a
 // search does not pay for it.
 type Ledger struct {
+	entries
+
+	checks    *check.Set
+	clocks    *clock.Clocks
+	current   *current
+	messages  *messages
+	network   *network.Network
+	processes *Processes
+	tally     *Tally
+	triggers  *Triggers
+}
+
+type entries struct {
 	Steps  []Achievement // for each step of the course
 	Names  []string      // the kinds of message that were sent, the files that were written or synced, and the callbacks
 	Places []string      // the locks and channels that nodes have passed, if a trigger waits for one
 
-	on      bool                                           // this run keeps the ledger
-	acts    int                                            // how often nodes have sent, written, synced or set a timer
-	sent    []sending                                      // in order of time
-	visited []bool                                         // indexed by State.Index
-	unseen  []*scenario.Lie                                // whose fields no message has had yet
-	cutBy   [course.MaxNodes][course.MaxNodes]*Achievement // the latest step that has cut each link
+	on       bool                                           // this run keeps the ledger
+	requests []servedRequest                                // indexed by ID-1
+	acts     int                                            // how often nodes have sent, written, synced or set a timer
+	sent     []sending                                      // in order of time
+	visited  []bool                                         // indexed by State.Index
+	unseen   []*scenario.Lie                                // whose fields no message has had yet
+	cutBy    [course.MaxNodes][course.MaxNodes]*Achievement // the latest step that has cut each link
 }
 
 // An Achievement is what one step has achieved.
@@ -36,9 +55,9 @@ type Achievement struct {
 	// write or a sync, it has the name of the file.
 	Met []string
 
-	Rejected bool // a node has rejected the step's request
-	HeldUp   bool // the node was held when it got the request, so what it does for it may come later
-	Exited   bool // a node of the step was down because it had called Exit
+	Rejected   bool // a node has rejected the step's request
+	WasDelayed bool // the node was delayed when it got the request, so what it does for it may come later
+	Exited     bool // a node of the step was down because it had called Exit
 
 	at       time.Duration // when the step acted
 	from, to course.Set    // the senders and receivers of its links
@@ -55,7 +74,7 @@ const maxSendings = 1 << 14
 
 func (l *Ledger) reset() {
 	if l.on {
-		*l = Ledger{Steps: l.Steps[:0], Names: l.Names[:0], Places: l.Places[:0], sent: l.sent[:0], visited: l.visited[:0]}
+		l.entries = entries{Steps: l.Steps[:0], Names: l.Names[:0], Places: l.Places[:0], sent: l.sent[:0], visited: l.visited[:0]}
 	}
 }
 
@@ -85,7 +104,7 @@ func (l *Ledger) Misses(index int, kind string) (distances []time.Duration) {
 	var toPrevious, toNext time.Duration
 	for _, s := range l.sent {
 		isOnLink := a.from.Has(s.from) && a.to.Has(s.to)
-		hasKind := kind == anyKind || s.kind == kind
+		hasKind := kind == network.AnyKind || s.kind == kind
 		if !isOnLink || !hasKind {
 			continue
 		}
@@ -141,44 +160,44 @@ func (l *Ledger) noteVisit(s *states.State) {
 
 // achievement returns the ledger's entry for the current step. It returns nil without a ledger, during a step that only
 // waits, and after the last step.
-func (w *World) achievement() *Achievement {
-	if !w.Ledger.on || w.watch.inCue || w.watch.stepsOver {
+func (l *Ledger) achievement() *Achievement {
+	if !l.on || l.triggers.inCue || l.triggers.stepsOver {
 		return nil
 	}
-	return &w.Ledger.Steps[w.currentStep()]
+	return &l.Steps[l.tally.currentStep()]
 }
 
 // noteStep fills in the entry of a step that is about to act.
-func (w *World) noteStep(s *course.Step) {
-	a := w.achievement()
+func (l *Ledger) noteStep(s *course.Step) {
+	a := l.achievement()
 	if a == nil {
 		return
 	}
-	a.at = w.network.clock
+	a.at = l.clocks.Now()
 	a.from = s.Nodes
 	a.to = s.To
 	for id := range s.Nodes.Each {
-		a.Exited = a.Exited || w.machines[id].hasExited
+		a.Exited = a.Exited || l.processes.machines[id].hasExited
 	}
-	fault := s.Needs(w.spec.Nodes)
-	nodesHaveWorked := w.Tally.hasOutcome() // they have decided or answered something
+	fault := s.Needs(l.current.spec.Nodes)
+	nodesHaveWorked := l.tally.hasOutcome() // they have decided or answered something
 	if fault != 0 && nodesHaveWorked {
 		a.Effects |= scenario.FollowedWork
 	}
-	if fault == course.Partitions { // the verb is Hold, Block or Partition
-		w.noteCut(a, s.Nodes, s.To)
+	if fault == nemesis.Partitions { // the verb is Hold, Block or Partition
+		l.noteCut(a, s.Nodes, s.To)
 	}
-	if s.Verb == course.Partition { // only this verb also cuts the opposite direction
-		w.noteCut(a, s.To, s.Nodes)
+	if s.Verb == nemesis.Partition { // only this verb also cuts the opposite direction
+		l.noteCut(a, s.To, s.Nodes)
 	}
 }
 
 // noteCut notes that a step cuts links. The cut is felt if a message waits there now, or is sent there later.
-func (w *World) noteCut(a *Achievement, senders, receivers course.Set) {
+func (l *Ledger) noteCut(a *Achievement, senders, receivers course.Set) {
 	for from := range senders.Each {
 		for to := range (receivers &^ course.Only(from)).Each {
-			w.Ledger.cutBy[from][to] = a
-			if w.network.links.Waiting(from, to) > 0 {
+			l.cutBy[from][to] = a
+			if l.network.Links.Waiting(from, to) > 0 {
 				a.Effects |= scenario.WasFelt
 			}
 		}
@@ -186,23 +205,22 @@ func (w *World) noteCut(a *Achievement, senders, receivers course.Set) {
 }
 
 // noteMessage notes that the current step acts on a message.
-func (w *World) noteMessage(message any) {
-	if a := w.achievement(); a != nil {
-		a.Met = ordered.Add(a.Met, w.kinds.of(message))
+func (l *Ledger) noteMessage(message any) {
+	if a := l.achievement(); a != nil {
+		a.Met = ordered.Add(a.Met, l.messages.kinds.of(message))
 	}
 }
 
 // noteCall notes that a node is about to send a message, or to write or sync a *File. It returns the name of that
 // object, or "" without a ledger.
-func (w *World) noteCall(object any) (name string) {
-	l := &w.Ledger
+func (l *Ledger) noteCall(object any) (name string) {
 	if !l.on {
 		return ""
 	}
-	if f, isFile := object.(*File); isFile {
-		name = f.name
+	if f, isFile := object.(*disk.File); isFile {
+		name = f.Name
 	} else {
-		name = w.kinds.of(object)
+		name = l.messages.kinds.of(object)
 	}
 	l.noteName(name)
 	l.acts++
@@ -221,32 +239,30 @@ func (l *Ledger) notePlace(at *Place) {
 	}
 }
 
-func (w *World) noteSend(from, to int, message any) {
-	l := &w.Ledger
+func (l *Ledger) noteSend(from, to int, message any) {
 	if !l.on {
 		return
 	}
 	if len(l.sent) < maxSendings {
-		l.sent = append(l.sent, sending{w.network.clock, from, to, w.kinds.of(message)})
+		l.sent = append(l.sent, sending{l.clocks.Now(), from, to, l.messages.kinds.of(message)})
 	}
 	if len(l.unseen) > 0 {
-		w.noteFields(message)
+		l.noteFields(message)
 	}
-	if a := l.cutBy[from][to]; a != nil && w.network.held[from].Has(to) {
+	if a := l.cutBy[from][to]; a != nil && l.network.Stalled(from).Has(to) {
 		a.Effects |= scenario.WasFelt
 	}
 }
 
 // noteFields adds the fields that lies name to Names, if a message of any node has them. A lie may lose its effect through a
 // fix, but not if its field is gone.
-func (w *World) noteFields(message any) {
-	l := &w.Ledger
-	kind := w.kinds.of(message)
+func (l *Ledger) noteFields(message any) {
+	kind := l.messages.kinds.of(message)
 	l.unseen = slices.DeleteFunc(l.unseen, func(lie *scenario.Lie) bool {
 		if lie.Kind != kind {
 			return false
 		}
-		hasField := w.hasField(message, lie.Field)
+		hasField := l.messages.hasField(message, lie.Field)
 		if hasField {
 			l.noteName(lie.Subject())
 		}
@@ -255,23 +271,44 @@ func (w *World) noteFields(message any) {
 }
 
 // activity grows whenever a node does something that the world can see.
-func (w *World) activity() int { return w.Ledger.acts + w.Tally.Decisions }
+func (l *Ledger) activity() int { return l.acts + l.checks.Evidence.Decisions }
 
-// noteRequests notes the outcome of each step's request. It is called at the end of a run, because a response may come
+// A servedRequest is what the ledger knows of a request.
+type servedRequest struct {
+	step     *Achievement // of the step that has made it, or nil if the recovery has
+	hasActed bool         // the node has done something when it got the request
+}
+
+func (l *Ledger) addRequest(step *Achievement) {
+	if l.on {
+		l.requests = append(l.requests, servedRequest{step: step})
+	}
+}
+
+// noteServed is called when a node has got a request, and has finished its work for it or is delayed in that.
+func (l *Ledger) noteServed(id uint64, hasActed, isDelayed bool) {
+	if !l.on {
+		return
+	}
+	r := &l.requests[id-1]
+	r.hasActed = hasActed
+	if r.step != nil && isDelayed {
+		r.step.WasDelayed = true
+	}
+}
+
+// noteResponses notes the outcome of each step's request. It is called at the end of a run, because a response may come
 // at any time. A node need not respond at all, so it also counts as ready if the request has made it do something.
-func (w *World) noteRequests() {
-	for _, r := range w.clients.requests {
-		a := r.achievement
-		if a == nil { // the recovery has made the request
-			continue
-		}
-		switch {
-		case r.outcome == answered:
-			a.Effects |= scenario.WasReady | scenario.Succeeded
-		case r.outcome == rejected:
-			a.Rejected = true
-		case r.hasActed:
-			a.Effects |= scenario.WasReady
+func (l *Ledger) noteResponses(h *check.History) {
+	for i, r := range h.Requests {
+		switch own := l.requests[i]; {
+		case own.step == nil:
+		case r.Response == check.Answered:
+			own.step.Effects |= scenario.WasReady | scenario.Succeeded
+		case r.Response == check.Rejected:
+			own.step.Rejected = true
+		case own.hasActed:
+			own.step.Effects |= scenario.WasReady
 		}
 	}
 }

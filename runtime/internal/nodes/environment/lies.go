@@ -6,7 +6,10 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/network"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -18,8 +21,25 @@ import (
 // What a faulty node sends waits in an outbox until its task ends. So c.Sign never runs while the node is in a call of
 // Send, where the library may hold a lock that signing needs.
 
-// liars is what the faulty nodes of a run plan and know. They share their knowledge.
-type liars struct {
+// Liars changes what the faulty nodes send.
+type Liars struct {
+	conspiracy
+
+	current   *current
+	learned   *Learned
+	messages  *messages
+	network   *network.Network
+	processes *Processes
+	scheduler *goroutines.Scheduler
+	tally     *Tally
+	timeline  *timeline
+	trail     *Trail
+	transport *transport
+	verdict   *Verdict
+}
+
+// A conspiracy is what the faulty nodes of a run plan and know. They share their knowledge.
+type conspiracy struct {
 	lies     []lie
 	outbox   []outgoing
 	known    []Known              // the oldest first
@@ -28,9 +48,13 @@ type liars struct {
 	signers  [course.MaxNodes]any // the latest node of each faulty machine, whose key outlasts a crash
 }
 
+func (ls *Liars) reset() {
+	ls.conspiracy = conspiracy{lies: ls.lies[:0], outbox: ls.outbox[:0], told: ls.told[:0], known: slices.Delete(ls.known, 0, len(ls.known))}
+}
+
 // A lie is a step that is in force.
 type lie struct {
-	verb course.Verb
+	verb nemesis.Verb
 	*scenario.Lie
 	event     int                         // the index of the step
 	receivers [course.MaxNodes]course.Set // by sender; a lie for one message loses each link that it has acted on
@@ -52,19 +76,15 @@ type outgoing struct {
 	version  uint64 // equal for the copies of one message in the outbox
 }
 
-func (l *liars) reset() {
-	*l = liars{lies: l.lies[:0], outbox: l.outbox[:0], told: l.told[:0], known: slices.Delete(l.known, 0, len(l.known))}
-}
-
-func (l *liars) newVersion() uint64 {
-	l.versions++
-	return l.versions
+func (ls *Liars) newVersion() uint64 {
+	ls.versions++
+	return ls.versions
 }
 
 // InForce counts the lies like a step's that are in force on some link.
-func (w *World) InForce(s *course.Step) (n int) {
-	for i := range w.liars.lies {
-		if l := &w.liars.lies[i]; !l.isSpent() && l.verb == s.Verb && l.Kind == s.Lie.Kind && l.Field == s.Lie.Field {
+func (ls *Liars) InForce(s *course.Step) (n int) {
+	for i := range ls.lies {
+		if l := &ls.lies[i]; !l.isSpent() && l.verb == s.Verb && l.Kind == s.Lie.Kind && l.Field == s.Lie.Field {
 			n++
 		}
 	}
@@ -80,9 +100,9 @@ func isOpenToLies(message any) bool {
 }
 
 // watchSender is called before a function of the harness gets a message and its sender.
-func (w *World) watchSender() {
-	if w.spec.HasLiars {
-		probe.Run{}.WatchSender(&w.senderUse)
+func (ls *Liars) watchSender() {
+	if ls.current.spec.HasLiars {
+		probe.Run{}.WatchSender(&ls.learned.senderUse)
 	}
 }
 
@@ -92,30 +112,29 @@ func (s *Spec) IsSigned() bool { return s.Sign != nil || len(s.Sealed) > 0 }
 // MayNameOthers reports whether a liar may name another node as the author of a message. A receiver needs a way to find
 // that out: a signature, or else the true sender. A harness with signatures turns Forwarding off if they do not show
 // the author.
-func (w *World) MayNameOthers(spec *Spec) bool {
-	canTell := w.senderUse == probe.ReadsSender
+func (ls *Liars) MayNameOthers(spec *Spec) bool {
+	canTell := ls.learned.senderUse == probe.ReadsSender
 	if spec.IsSigned() {
-		canTell = spec.Faults&course.Forwarding != 0
+		canTell = spec.Faults&nemesis.Forwarding != 0
 	}
-	return canTell && spec.Faults&course.OtherAuthor != 0 || spec.Faults&course.Impersonation != 0
+	return canTell && spec.Faults&nemesis.OtherAuthor != 0 || spec.Faults&nemesis.Impersonation != 0
 }
 
 // post puts a message of a faulty node into the outbox.
-func (w *World) post(from, to int, message any) {
-	l := &w.liars
-	o := outgoing{origin: w.history.taken, from: from, to: to, version: l.newVersion()}
-	if last := len(l.outbox) - 1; last >= 0 && l.outbox[last].from == from && w.isSame(message, l.outbox[last].message) {
-		o.message = l.outbox[last].message // a broadcast is copied and remembered once
-		o.kind = l.outbox[last].kind
-		o.version = l.outbox[last].version
-	} else if o.message = w.copyMessage(message); !w.over {
-		o.kind = w.remember(o.message, from, true, true)
+func (ls *Liars) post(from, to int, message any) {
+	o := outgoing{origin: ls.timeline.history.taken, from: from, to: to, version: ls.newVersion()}
+	if last := len(ls.outbox) - 1; last >= 0 && ls.outbox[last].from == from && ls.isSame(message, ls.outbox[last].message) {
+		o.message = ls.outbox[last].message // a broadcast is copied and remembered once
+		o.kind = ls.outbox[last].kind
+		o.version = ls.outbox[last].version
+	} else if o.message = ls.messages.copyMessage(message); !ls.verdict.over {
+		o.kind = ls.remember(o.message, from, true, true)
 	}
-	l.outbox = append(l.outbox, o)
+	ls.outbox = append(ls.outbox, o)
 }
 
 // isSame reports whether two messages of Send are equal. Calls and datagrams differ by their addresses.
-func (w *World) isSame(a, b any) bool {
+func (ls *Liars) isSame(a, b any) bool {
 	switch a.(type) {
 	case *callMessage, *sockets.Packet:
 		return false
@@ -124,59 +143,58 @@ func (w *World) isSame(a, b any) bool {
 }
 
 // emptyOutbox sends the messages of the outbox, as the lies in force change them.
-func (w *World) emptyOutbox() {
-	l := &w.liars
-	for i := 0; i < len(l.outbox) && !w.over; i++ { // c.Sign may send too
-		o := l.outbox[i]
+func (ls *Liars) emptyOutbox() {
+	for i := 0; i < len(ls.outbox) && !ls.verdict.over; i++ { // c.Sign may send too
+		o := ls.outbox[i]
 		isSent := true
-		for j := 0; j < len(l.lies) && isSent; j++ {
-			isSent = w.tell(&l.lies[j], &o)
+		for j := 0; j < len(ls.lies) && isSent; j++ {
+			isSent = ls.tell(&ls.lies[j], &o)
 		}
 		if isSent {
-			w.history.taken = o.origin
-			w.transmit(o.from, o.to, o.message)
+			ls.timeline.history.taken = o.origin
+			ls.transport.transmit(o.from, o.to, o.message)
 		}
 	}
-	l.outbox = slices.Delete(l.outbox, 0, len(l.outbox))
-	for _, o := range l.told {
-		w.remember(o.message, o.from, true, false)
+	ls.outbox = slices.Delete(ls.outbox, 0, len(ls.outbox))
+	for _, o := range ls.told {
+		ls.remember(o.message, o.from, true, false)
 	}
-	l.told = slices.Delete(l.told, 0, len(l.told))
+	ls.told = slices.Delete(ls.told, 0, len(ls.told))
 }
 
 // addLie takes a step that is a lie, and reports whether it has acted on a message yet.
-func (w *World) addLie(s course.Step) bool {
-	l := lie{verb: s.Verb, Lie: s.Lie, event: w.currentStep()}
-	for from := range (s.Nodes & w.spec.Faulty).Each {
-		l.receivers[from] = s.To &^ w.spec.WithTwins(course.Only(w.spec.Identity(from)))
+func (ls *Liars) addLie(s course.Step) bool {
+	l := lie{verb: s.Verb, Lie: s.Lie, event: ls.tally.currentStep()}
+	for from := range (s.Nodes & ls.current.spec.Faulty).Each {
+		l.receivers[from] = s.To &^ ls.current.spec.WithTwins(course.Only(ls.current.spec.Identity(from)))
 	}
-	before := len(w.Tally.Lies)
-	if s.Verb == course.Replay || s.Verb == course.Forward {
-		w.resend(&l)
-		return len(w.Tally.Lies) > before
+	before := len(ls.tally.Liars.Lies)
+	if s.Verb == nemesis.Replay || s.Verb == nemesis.Forward {
+		ls.resend(&l)
+		return len(ls.tally.Liars.Lies) > before
 	}
-	links := &w.network.links
+	links := &ls.network.Links
 	for from := range s.Nodes.Each {
 		for to := range l.receivers[from].Each {
 			for range links.Waiting(from, to) { // each message is queued again, which keeps their order
-				message := w.dequeue(links, from, to)
-				o := outgoing{w.history.taken, from, to, message, w.kinds.of(message), w.liars.newVersion()}
-				if !isOpenToLies(message) || w.tell(&l, &o) {
-					w.history.taken = o.origin
-					w.enqueue(links, o.from, to, w.copyMessage(o.message))
+				message := ls.transport.dequeue(links, from, to)
+				o := outgoing{ls.timeline.history.taken, from, to, message, ls.messages.kinds.of(message), ls.newVersion()}
+				if !isOpenToLies(message) || ls.tell(&l, &o) {
+					ls.timeline.history.taken = o.origin
+					ls.transport.enqueue(links, o.from, to, ls.messages.copyMessage(o.message))
 				}
 			}
 		}
 	}
-	w.liars.lies = slices.DeleteFunc(append(w.liars.lies, l), func(l lie) bool { return l.isSpent() })
-	w.emptyOutbox()
-	return len(w.Tally.Lies) > before
+	ls.lies = slices.DeleteFunc(append(ls.lies, l), func(l lie) bool { return l.isSpent() })
+	ls.emptyOutbox()
+	return len(ls.tally.Liars.Lies) > before
 }
 
 // lieOf returns the lie of the step at an index, or nil if that is not in force.
-func (w *World) lieOf(event int) *lie {
-	for i := range w.liars.lies {
-		if l := &w.liars.lies[i]; l.event == event {
+func (ls *Liars) lieOf(event int) *lie {
+	for i := range ls.lies {
+		if l := &ls.lies[i]; l.event == event {
 			return l
 		}
 	}
@@ -184,34 +202,34 @@ func (w *World) lieOf(event int) *lie {
 }
 
 // resend sends a known message again. Other lies may change it.
-func (w *World) resend(l *lie) {
-	message := w.nthKnown(l.Kind, l.verb == course.Replay, l.Nth)
+func (ls *Liars) resend(l *lie) {
+	message := ls.nthKnown(l.Kind, l.verb == nemesis.Replay, l.Nth)
 	if message == nil {
 		return
 	}
 	for from, receivers := range l.receivers {
-		version := w.liars.newVersion()
+		version := ls.newVersion()
 		for to := range receivers.Each {
 			o := outgoing{from: from, to: to, message: message, kind: l.Kind, version: version}
-			w.noteLie(l, &o, nil)
-			w.liars.outbox = append(w.liars.outbox, o)
+			ls.noteLie(l, &o, nil)
+			ls.outbox = append(ls.outbox, o)
 		}
 	}
-	w.emptyOutbox()
+	ls.emptyOutbox()
 }
 
 // tell applies a lie to a message, if it is meant for that. It reports whether the message is still to be sent.
-func (w *World) tell(l *lie, o *outgoing) (isSent bool) {
+func (ls *Liars) tell(l *lie, o *outgoing) (isSent bool) {
 	from := o.from
-	if !l.receivers[from].Has(o.to) || l.Kind != anyKind && l.Kind != o.kind {
+	if !l.receivers[from].Has(o.to) || l.Kind != network.AnyKind && l.Kind != o.kind {
 		return true
 	}
 	switch l.verb {
-	case course.Withhold:
-		w.noteLie(l, o, nil)
-	case course.Impersonate:
-		w.noteLie(l, o, nil)
-		o.from = slices.Index(course.Names(w.spec.Nodes), l.As)
+	case nemesis.Withhold:
+		ls.noteLie(l, o, nil)
+	case nemesis.Impersonate:
+		ls.noteLie(l, o, nil)
+		o.from = slices.Index(course.Names(ls.current.spec.Nodes), l.As)
 	default:
 		latest := &l.latest
 		isFirstCopy := latest.version != o.version
@@ -219,35 +237,35 @@ func (w *World) tell(l *lie, o *outgoing) (isSent bool) {
 			var isChanged bool
 			latest.version = o.version
 			latest.changedVersion = 0
-			if latest.result, isChanged = w.falsify(l, o); isChanged {
-				latest.changedVersion = w.liars.newVersion()
+			if latest.result, isChanged = ls.falsify(l, o); isChanged {
+				latest.changedVersion = ls.newVersion()
 			}
 		}
 		if latest.changedVersion == 0 {
 			return true
 		}
-		w.noteLie(l, o, &latest.result)
+		ls.noteLie(l, o, &latest.result)
 		o.message = latest.result.Message
 		o.version = latest.changedVersion
 		if isFirstCopy {
-			w.liars.told = append(w.liars.told, *o)
+			ls.told = append(ls.told, *o)
 		}
 	}
 	if !l.Every {
 		l.receivers[from] &^= course.Only(o.to)
 	}
-	return l.verb != course.Withhold
+	return l.verb != nemesis.Withhold
 }
 
 // noteLie notes that a lie acts on a message. The change is nil unless the lie is about a field.
-func (w *World) noteLie(l *lie, o *outgoing, change *tamper.Result) {
+func (ls *Liars) noteLie(l *lie, o *outgoing, change *tamper.Result) {
 	o.lies = append(slices.Clip(o.lies), l.event)
-	w.Tally.Lies = append(w.Tally.Lies, l.Lie)
-	w.Tally.noteLateEffect(l.event, l.verb, course.Crash{})
-	w.history.taken = o.origin
-	w.noteDisturbed(l.event, l.verb, o.from, o.to, o.message)
+	ls.tally.Liars.Lies = append(ls.tally.Liars.Lies, l.Lie)
+	ls.tally.noteLateEffect(l.event, l.verb, course.Crash{})
+	ls.timeline.history.taken = o.origin
+	ls.trail.noteDisturbed(l.event, l.verb, o.from, o.to, o.message)
 	if probe.Tracing() {
-		w.traceLie(l, o, change)
+		ls.traceLie(l, o, change)
 	}
 }
 
@@ -255,9 +273,9 @@ func (w *World) noteLie(l *lie, o *outgoing, change *tamper.Result) {
 // lie is accepted if the node sends, writes or decides something, or changes its state.
 func (m *machine) receiveLie(t task, lies []int) {
 	w := m.w
-	before := w.deeds
+	before := w.current.deeds
 	m.run(t)
-	if w.deeds > before && len(lies) == 1 { // of several lies, one may have undone another
-		w.Tally.Accepted = append(w.Tally.Accepted, w.course.Steps[lies[0]].Lie)
+	if w.current.deeds > before && len(lies) == 1 { // of several lies, one may have undone another
+		w.Tally.Liars.Accepted = append(w.Tally.Liars.Accepted, w.current.course.Steps[lies[0]].Lie)
 	}
 }

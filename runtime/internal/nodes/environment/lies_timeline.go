@@ -7,6 +7,7 @@ import (
 	"reflect"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -16,31 +17,31 @@ import (
 // This file reports the records of the timeline that concern faulty nodes.
 
 // traceFaulty logs which nodes are faulty.
-func (w *World) traceFaulty() {
+func (ls *Liars) traceFaulty() {
 	if !probe.Tracing() {
 		return
 	}
-	for id := range w.spec.Faulty.Each {
+	for id := range ls.current.spec.Faulty.Each {
 		text := "is faulty"
-		if identity := w.spec.Identity(id); identity != id {
+		if identity := ls.current.spec.Identity(id); identity != id {
 			text = "is the twin of " + course.Name(identity)
 		}
-		w.record(wire.Record{Kind: wire.NodeAction, Name: wire.FaultyNode, Machine: course.Name(id), Text: text})
+		ls.timeline.record(wire.Record{Kind: wire.NodeAction, Name: wire.FaultyNode, Machine: course.Name(id), Text: text})
 	}
 }
 
 // traceLie logs what a lie does with a message, and the old and the new value of a changed field.
-func (w *World) traceLie(l *lie, o *outgoing, change *tamper.Result) {
+func (ls *Liars) traceLie(l *lie, o *outgoing, change *tamper.Result) {
 	r := wire.Record{Kind: wire.MessageFalsified, Name: lieWords[l.verb], Step: l.event, Machine: course.Name(o.from), To: course.Name(o.to)}
 	switch {
 	case change != nil:
 		r.Text = fmt.Sprintf("%s: %s from %s to %s", o.kind, l.Field, briefly(change.Old), briefly(change.New))
-	case l.verb == course.Impersonate:
+	case l.verb == nemesis.Impersonate:
 		r.Text = o.kind + " as " + l.As
 	default:
-		r.Text = o.kind + " (" + w.describe(o.message) + ")"
+		r.Text = o.kind + " (" + ls.messages.describe(o.message) + ")"
 	}
-	w.record(r)
+	ls.timeline.record(r)
 }
 
 // briefly describes the value of a field.
@@ -62,7 +63,7 @@ func briefly(value any) string {
 }
 
 // lieWords has what becomes of a message, for the timeline.
-var lieWords = [course.Verbs]string{
-	course.Change: "changed", course.Omit: "changed", course.Repeat: "changed", course.Impersonate: "sent",
-	course.Withhold: "withheld", course.Replay: "replayed", course.Forward: "forwarded",
+var lieWords = [nemesis.Verbs]string{
+	nemesis.Change: "changed", nemesis.Omit: "changed", nemesis.Repeat: "changed", nemesis.Impersonate: "sent",
+	nemesis.Withhold: "withheld", nemesis.Replay: "replayed", nemesis.Forward: "forwarded",
 }

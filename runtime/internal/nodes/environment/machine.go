@@ -3,37 +3,40 @@
 package environment
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/disk"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A machine hosts one node. Its clock and its disk outlast a crash.
 type machine struct {
-	w     *World
-	id    int
-	clock time.Duration // since the start of the run
-	disk  disk
+	w    *World
+	id   int
+	disk disk.Disk
 
 	isFaulty   bool
 	hasFlooded bool // see floods
 
 	process *Process // nil while the machine is down
 	node    any      // the user's value; nil until Start has returned
-	timers  timers
+	timers  clock.Timers
 	paused  bool
-	holds   []hold
+	delays  []delay
 	backlog []backlogged
 
 	lastSent any    // the copy of the process's latest message that has entered a link, until LastKind has named it
 	lastKind string // that name
 
-	hasStarted bool // Start has returned in this run
-	exits      int
+	exits int
 
 	crashes   uint64
 	stoppedAt time.Duration // when it has crashed or was paused, on the network's clock
@@ -53,9 +56,9 @@ func (m *machine) reset(w *World, id int) {
 	if m.process != nil {
 		m.process.ended = true
 	}
-	m.disk.erase()
-	m.timers.clear()
-	*m = machine{w: w, id: id, isFaulty: w.spec.Faulty.Has(id), disk: m.disk, timers: m.timers, holds: m.holds[:0], backlog: m.backlog[:0]}
+	m.disk.Erase()
+	m.timers.Clear()
+	*m = machine{w: w, id: id, isFaulty: w.current.spec.Faulty.Has(id), disk: m.disk, timers: m.timers, delays: m.delays[:0], backlog: m.backlog[:0]}
 }
 
 // runs reports whether the machine's timers fire.
@@ -72,19 +75,39 @@ func (m *machine) receives() bool {
 // crashAwaitsCall reports whether a planned crash waits for a particular send, write or sync.
 func (m *machine) crashAwaitsCall() bool { return m.planned.Before != course.NoCall }
 
+// hearFrom tells the checks that the node gets something from another.
+func (m *machine) hearFrom(from int) {
+	if m.w.checks.Hears(check.Heard) {
+		m.w.checks.Observe(check.Event{Kind: check.Heard, Node: m.id, Peers: course.Only(from)})
+	}
+}
+
+// explainAbsence says why the machine has no node in the recovery.
+func (m *machine) explainAbsence() string {
+	if m.hasExited {
+		return fmt.Sprintf("%s does not stay up: it has called env.Exit %d times", course.Name(m.id), m.exits)
+	}
+	text := "c.Start has not returned on " + course.Name(m.id)
+	if len(m.w.current.course.Steps) == 0 {
+		text += " (it may wait for a goroutine or a socket that is not simulated; ijongo fuzz names those)"
+	}
+	return text
+}
+
 // The following methods are steps. Each reports whether it has had an effect.
 
 func (m *machine) start() bool {
 	if m.process != nil {
 		return false
 	}
-	m.process = &Process{machine: m, silences: m.newSilences()}
-	m.w.noteLasted(m.stoppedAt)
+	m.process = newProcess(m)
+	m.w.checks.Observe(check.Event{Kind: check.Started, Node: m.id})
+	m.w.Processes.noteLasted(m.stoppedAt)
 	m.restarts = false
 	m.hasExited = false
-	m.w.watch.last[m.id].clear() // the new process has visited no state
+	m.w.Triggers.last[m.id].clear() // the new process has visited no state
 	m.trace("starts")
-	m.w.happen(course.Only(m.id), probe.PlaceStart)
+	m.w.passages.happen(course.Only(m.id), probe.PlaceStart)
 	sharing.Restart(m.id)
 	m.run(task{kind: starting})
 	return true
@@ -95,9 +118,9 @@ func (m *machine) pause() bool {
 		return false
 	}
 	m.paused = true
-	m.stoppedAt = m.w.network.clock
+	m.stoppedAt = m.w.clocks.Now()
 	m.trace("is paused")
-	m.noteActed(m.w.currentStep())
+	m.noteActed(m.w.Tally.currentStep())
 	return true
 }
 
@@ -107,7 +130,7 @@ func (m *machine) resume() bool {
 		return false
 	}
 	m.paused = false
-	m.w.noteLasted(m.stoppedAt)
+	m.w.Processes.noteLasted(m.stoppedAt)
 	m.trace("resumes")
 	return true
 }
@@ -119,12 +142,12 @@ func (m *machine) kill(c course.Crash) bool {
 		return false
 	case c.Before != course.NoCall: // if the machine is down, the crash can interrupt its next start
 		m.planned = c
-		m.plannedBy = m.w.currentStep()
+		m.plannedBy = m.w.Tally.currentStep()
 		return false // crashAsPlanned counts the effect
 	case m.process == nil:
 		return false
 	}
-	m.noteActed(m.w.currentStep())
+	m.noteActed(m.w.Tally.currentStep())
 	m.crash(c)
 	if m.restarts {
 		m.start()
@@ -136,13 +159,13 @@ func (m *machine) kill(c course.Crash) bool {
 // no more of them crash than the protocol tolerates.
 func (m *machine) admitCrash() bool {
 	w := m.w
-	crashed := w.crashed | course.Only(m.id)
-	isBounded := w.pace.TakesTime() && w.spec.Tolerated > 0 && !w.hasFiles
-	if isBounded && !w.spec.Tolerates(crashed) {
+	crashed := w.Processes.crashed | course.Only(m.id)
+	isBounded := w.current.pace.TakesTime() && w.current.spec.Tolerated > 0 && !w.current.hasFiles
+	if isBounded && !w.current.spec.Tolerates(crashed) {
 		w.Tally.Spared = true
 		return false
 	}
-	w.crashed = crashed
+	w.Processes.crashed = crashed
 	return true
 }
 
@@ -156,7 +179,7 @@ func (m *machine) cancelCrash() bool {
 // crashAsPlanned carries out the planned crash.
 func (m *machine) crashAsPlanned() {
 	crash := m.planned
-	m.w.Tally.noteLateEffect(m.plannedBy, course.Kill, crash)
+	m.w.Tally.noteLateEffect(m.plannedBy, nemesis.Kill, crash)
 	m.cancelCrash()
 	m.crashIsDue = false
 	m.noteActed(m.plannedBy)
@@ -168,36 +191,52 @@ func (m *machine) crash(c course.Crash) {
 	p := m.process
 	m.keepSigner()
 	m.crashes++
-	seed := hashing.Fold(m.w.seed, m.crashes<<8|uint64(m.id))
+	seed := hashing.Fold(m.w.current.seed, m.crashes<<8|uint64(m.id))
 	onDisks := m.w.Trail.sync.spare(m.id, c)
-	lost := m.disk.crash(onDisks, seed)
+	lost := m.disk.Crash(onDisks, seed)
 	losses := m.crashDirectory(onDisks, seed)
 	if probe.Tracing() {
 		m.traceCrash(c, lost, losses)
 	}
 	m.noteCrash(c)
 	if c.Loses == course.LosesNothing {
-		m.w.addPoint(m.id, wire.Point{Kind: wire.PointKilled})
+		m.w.Trail.addPoint(m.id, wire.Point{Kind: wire.PointKilled})
 	}
 	p.endSockets(c)
 	p.ended = true
 	m.process = nil
-	m.stoppedAt = m.w.network.clock
-	m.holds = m.holds[:0]
+	m.stoppedAt = m.w.clocks.Now()
+	m.delays = m.delays[:0]
 	m.backlog = m.backlog[:0]
 	m.node = nil
 	m.lastSent = nil
 	m.lastKind = ""
 	m.paused = false
 	m.restarts = c.Restart
-	m.timers.clear()
-	m.w.log.forget(m.id)
+	m.timers.Clear()
+	m.w.checks.Observe(check.Event{Kind: check.Crashed, Node: m.id})
 	switch s := m.w.Scheduler; {
 	case s != nil:
 		s.Kill(m.id)
-	case m.w.running == p:
+	case m.w.turn.running == p:
 		p.coroutine.park() // Process.call abandons the task
 	default:
 		p.abandonTask()
+	}
+}
+
+// crashAtPoint carries out the crash that the experiment has moved. In a node it does not return.
+func (m *machine) crashAtPoint() {
+	w := m.w
+	w.Trail.crashIsDue = false
+	for event, s := range w.current.course.Steps {
+		if s.Verb != nemesis.Kill || !w.Options.isMoved(event) {
+			continue
+		}
+		if s.Ends {
+			w.stepper.endings.Add(clock.Ending{At: w.clocks.Now() + s.For, Step: course.Step{Verb: nemesis.Start, Nodes: course.Only(m.id)}})
+		}
+		m.crash(s.Crash)
+		return
 	}
 }

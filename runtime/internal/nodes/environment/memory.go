@@ -16,20 +16,20 @@ const (
 
 // weigh measures the memory that the run holds, if it has copied much since the last measurement. Its collections also
 // keep the garbage small, which the collector would let grow to several times the heap.
-func (w *World) weigh() {
-	if w.copier.Large() < w.weighAt {
+func (ms *messages) weigh() {
+	if ms.copier.Large() < ms.weighAt {
 		return
 	}
-	w.weighAt = w.copier.Large() + weighEvery
+	ms.weighAt = ms.copier.Large() + weighEvery
 	runtime.GC()
-	held := liveHeap() - min(w.heapBefore, liveHeap())
-	w.Tally.Full = w.Tally.Full || held > fullHeap
-	if held > mostHeap && w.pace.TakesTime() {
+	held := liveHeap() - min(ms.heapBefore, liveHeap())
+	ms.tally.Full = ms.tally.Full || held > fullHeap
+	if held > mostHeap && ms.current.pace.TakesTime() {
 		// Large messages use up the memory before they fill a link. With twins, even an exchange of one message doubles.
-		if w.network.links.InFlight() >= leastInStorm && w.spec.Twins == 0 {
-			w.failIfMultiplying()
+		if ms.network.Links.InFlight() >= leastInStorm && ms.current.spec.Twins == 0 {
+			ms.recovery.failIfMultiplying()
 		}
-		w.endWithoutVerdict("its messages and records took more than 256 MB")
+		ms.verdict.endWithoutVerdict("its messages and records took more than 256 MB")
 	}
 }
 

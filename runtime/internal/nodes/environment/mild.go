@@ -4,11 +4,11 @@ package environment
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -17,7 +17,7 @@ import (
 type Mild struct {
 	Count    int
 	Longest  time.Duration
-	Faults   course.Faults
+	Faults   nemesis.Faults
 	IsStated bool // by the harness
 }
 
@@ -29,36 +29,36 @@ type mildness struct {
 }
 
 // weighFault is called before a step acts.
-func (w *World) weighFault(s *course.Step) {
+func (fs *faults) weighFault(s *course.Step) {
 	if !s.Verb.Disturbs() {
 		return
 	}
 	if !(trouble{Step: *s}).slowsReader() {
-		w.health.faultAt = w.network.clock
+		fs.health.faultAt = fs.clocks.Now()
 	}
-	m := &w.mildness
+	m := &fs.mildness
 	if m.isOver {
 		return
 	}
-	fault := s.Needs(w.spec.Nodes)
+	fault := s.Needs(fs.current.spec.Nodes)
 	switch s.Verb {
-	case course.Stall:
-		fault = course.Pauses
-	case course.Advance:
+	case nemesis.Stall:
+		fault = nemesis.Pauses
+	case nemesis.Advance:
 		m.lasted += s.Time
 	}
 	m.faults++
-	bounds := &w.spec.Mild
+	bounds := &fs.current.spec.Mild
 	m.isOver = m.faults > bounds.Count || m.lasted > bounds.Longest || fault&^bounds.Faults != 0
 }
 
 // passMildness is called when time has passed.
-func (w *World) passMildness(d time.Duration) {
-	switch m := &w.mildness; {
+func (fs *faults) passMildness(d time.Duration) {
+	switch m := &fs.mildness; {
 	case m.isOver || m.faults == 0:
-	case w.isDisturbed():
+	case fs.isDisturbed():
 		m.lasted += d
-		m.isOver = m.lasted > w.spec.Mild.Longest
+		m.isOver = m.lasted > fs.current.spec.Mild.Longest
 	case d > 0:
 		m.lasted = 0
 	}
@@ -67,40 +67,21 @@ func (w *World) passMildness(d time.Duration) {
 // IsMild reports whether the faults so far lie within the harness's bounds.
 func (p *Process) IsMild() bool {
 	w := p.machine.w
-	w.AsksMild = true
-	return !w.mildness.isOver
+	w.Learned.AsksMild = true
+	return !w.faults.mildness.isOver
 }
 
 // WasMild reports whether the latest run has had faults, and has stayed within the bounds.
-func (w *World) WasMild() bool { return w.mildness.faults > 0 && !w.mildness.isOver }
+func (w *World) WasMild() bool { return w.faults.mildness.faults > 0 && !w.faults.mildness.isOver }
 
 // GaveUp fails a mild run, and otherwise waives the checks of liveness.
 func (p *Process) GaveUp(err error) {
 	if p.isJudged() {
-		p.forbidGivingUp("gives up", err)
+		p.machine.w.Learned.AsksMild = true
+		p.tell(check.Event{Kind: check.GaveUp, Name: "gives up", Err: err})
 		t := &p.machine.w.Tally
 		t.Waived = cmp.Or(t.Waived, wire.GaveUp)
 	}
-}
-
-// forbidGivingUp fails the run if it is mild, and the harness has not excused the nodes.
-func (p *Process) forbidGivingUp(what string, err error) {
-	w := p.machine.w
-	if probe.Tracing() && w.Tally.Waived != stopping {
-		p.machine.tracef("%s: %v", what, err)
-	}
-	w.Tally.noteCheck(checkMild, "")
-	if !p.IsMild() || w.Tally.Waived != "" {
-		return
-	}
-	after := "without any fault"
-	if n := w.mildness.faults; n == 1 {
-		after = "after only one brief fault"
-	} else if n > 1 {
-		after = fmt.Sprintf("after only %d brief faults", n)
-	}
-	w.fail(checkMild, "", "%s %s %s: %v", course.Name(p.ID()), what, after, err)
-	p.haltIfOver()
 }
 
 // Excuse waives the checks that need nodes which still work together.
@@ -110,9 +91,9 @@ func (p *Process) Excuse(why string) {
 		return
 	}
 	w.Tally.Waived = cmp.Or(why, "the harness had called env.Excuse")
-	for _, r := range w.clients.requests {
-		if r.server == p { // the latest call that has not returned
-			w.Tally.IsWaivedByOp, w.Tally.WaivingOp = true, r.op
+	for _, r := range w.checks.History.Requests {
+		if r.Callee == p && !r.HasReturned { // the latest call that has not returned
+			w.Tally.IsWaivedByOp, w.Tally.WaivingOp = true, r.Op
 		}
 	}
 }

@@ -9,14 +9,13 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // A Place is where a trigger can come without an annotation: a callback, or a [goroutines.Point].
 type Place struct {
-	Index int    // in World.Places
+	Index int    // in Places.All
 	Name  string // as a trigger writes it; the statements of a function with the same operation share it
 
 	// Of a callback:
@@ -32,9 +31,9 @@ type Place struct {
 	visits   uint64      // in this run
 }
 
-// places has the places that nodes have passed in any run.
-type places struct {
-	Places      []*Place
+// Places has the places that nodes have passed in any run.
+type Places struct {
+	All         []*Place
 	Callbacks   []*Place // those among them
 	HasAccesses bool
 
@@ -44,6 +43,13 @@ type places struct {
 	counts    map[string]*visitCount
 
 	entries map[uint64]entry // of the latest place of each goroutine in this run
+
+	turn *turn
+}
+
+func (pl *Places) init() {
+	pl.byCallers, pl.byPoint, pl.entries = map[uint64]arrival{}, map[goroutines.Point]*Place{}, map[uint64]entry{}
+	pl.callbacks, pl.counts = map[string]*Place{}, map[string]*visitCount{}
 }
 
 // An arrival is a place, or nil, and the statement of the harness that has led there.
@@ -58,45 +64,38 @@ type entry struct {
 	repeats   uint64 // tells the iterations of a loop around that statement apart
 }
 
-func newPlaces() places {
-	return places{
-		byCallers: map[uint64]arrival{}, byPoint: map[goroutines.Point]*Place{}, callbacks: map[string]*Place{},
-		counts: map[string]*visitCount{}, entries: map[uint64]entry{},
-	}
-}
-
-// resetPlaces forgets the visits of the previous run.
-func (ps *places) resetPlaces() {
-	clear(ps.entries)
-	for _, at := range ps.Places {
+// reset forgets the visits of the previous run.
+func (pl *Places) reset() {
+	clear(pl.entries)
+	for _, at := range pl.All {
 		at.visits = 0
 	}
 }
 
-func (ps *places) addPlace(name, pos string) *Place {
-	if ps.counts[name] == nil {
-		ps.counts[name] = new(visitCount)
+func (pl *Places) addPlace(name, pos string) *Place {
+	if pl.counts[name] == nil {
+		pl.counts[name] = new(visitCount)
 	}
-	at := &Place{Index: len(ps.Places), Name: name, pos: pos, counts: ps.counts[name], salt: hashing.Text(0, name)}
-	ps.Places = append(ps.Places, at)
+	at := &Place{Index: len(pl.All), Name: name, pos: pos, counts: pl.counts[name], salt: hashing.Text(0, name)}
+	pl.All = append(pl.All, at)
 	return at
 }
 
 // currentArrival returns that of the calling goroutine, which is at a point.
-func (ps *places) currentArrival(callers uint64) arrival {
-	a, isKnown := ps.byCallers[callers]
+func (pl *Places) currentArrival(callers uint64) arrival {
+	a, isKnown := pl.byCallers[callers]
 	if isKnown {
 		return a
 	}
 	if point, from, ok := goroutines.CurrentPoint(); ok {
-		if ps.byPoint[point] == nil {
-			at := ps.addPlace(point.Operation+" in "+point.Func, fmt.Sprintf("%s:%d", path.Base(point.File), point.Line))
+		if pl.byPoint[point] == nil {
+			at := pl.addPlace(point.Operation+" in "+point.Func, fmt.Sprintf("%s:%d", path.Base(point.File), point.Line))
 			at.function, at.IsAccess = point.Func, point.IsAccess
-			ps.byPoint[point] = at
+			pl.byPoint[point] = at
 		}
-		a = arrival{ps.byPoint[point], from}
+		a = arrival{pl.byPoint[point], from}
 	}
-	ps.byCallers[callers] = a
+	pl.byCallers[callers] = a
 	return a
 }
 
@@ -104,41 +103,41 @@ func (ps *places) currentArrival(callers uint64) arrival {
 //
 // The first access in a call by the harness is no place. A stop there would separate it only from statements of the
 // harness, which may rely on its variables, and on what several getters return.
-func (w *World) onPoint(callers, goroutine uint64) {
-	p := w.running
-	if p == nil || w.inPoint {
+func (pl *Places) onPoint(callers, goroutine uint64) {
+	p := pl.turn.running
+	if p == nil || pl.turn.inPoint {
 		return
 	}
-	w.inPoint = true // finding a place may take locks too
-	a := w.currentArrival(callers)
-	w.inPoint = false
-	if a.at == nil || !p.mayHold() {
+	pl.turn.inPoint = true // finding a place may take locks too
+	a := pl.currentArrival(callers)
+	pl.turn.inPoint = false
+	if a.at == nil || !p.mayDelay() {
 		return
 	}
 	if a.from == 0 {
-		delete(w.entries, goroutine)
+		delete(pl.entries, goroutine)
 		p.mayStopAt(a.at)
 		return
 	}
-	if !a.at.IsAccess || w.entries[goroutine] == (entry{a.from, draw.Repeats}) {
+	if !a.at.IsAccess || pl.entries[goroutine] == (entry{a.from, draw.Repeats}) {
 		p.mayStopAt(a.at)
 	}
-	w.entries[goroutine] = entry{a.from, draw.Repeats}
+	pl.entries[goroutine] = entry{a.from, draw.Repeats}
 }
 
 // mayStopAt holds or preempts the calling goroutine at a place, if the run says so.
 func (p *Process) mayStopAt(at *Place) {
 	w := p.machine.w
-	w.HasAccesses = w.HasAccesses || at.IsAccess
+	w.Places.HasAccesses = w.Places.HasAccesses || at.IsAccess
 	p.pass(at)
 	at.visits++
 	w.Ledger.notePlace(at)
-	if at.IsAccess && !w.pace.Everywhere {
+	if at.IsAccess && !w.current.pace.Everywhere {
 		return
 	}
 	// The choice depends on the visits of this place alone, so that an edit elsewhere leaves it as it is.
-	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) && !slices.Contains(w.Experiment.Unpreempted, at.function) {
-		w.notePreempted(p.ID(), at)
+	if hashing.Fold(w.current.seed^at.salt, at.visits)%100 < uint64(w.current.pace.Preempt) && !slices.Contains(w.Options.Experiment.Unpreempted, at.function) {
+		w.Trail.notePreempted(p.ID(), at)
 		if at.IsAccess && w.Scheduler.OthersCanRun() { // at locks and channels, that is too common to show
 			p.machine.traceName("lets others run at ", at.pos)
 		}
@@ -146,31 +145,25 @@ func (p *Process) mayStopAt(at *Place) {
 	}
 }
 
-// pass is like [World.onVisit] for a place.
+// pass is like [Triggers.onVisit] for a place.
 func (p *Process) pass(at *Place) {
 	w := p.machine.w
-	if w.course == nil || w.watch.stepsOver {
+	if w.Triggers.stepsOver {
 		return
 	}
-	if t := w.pendingTrigger(); t != nil && t.InCode && t.Name == at.Name {
-		w.countVisit(p.ID())
+	if t := w.Triggers.pendingTrigger(); t != nil && t.InCode && t.Name == at.Name {
+		w.Triggers.countVisit(p.ID())
 	}
-	if w.guide != nil && w.guide.Watches() {
-		*at.counts.of(p.ID(), w.watch.epoch)++
-		w.guide.Pass(at, p.ID())
+	if w.current.guide != nil && w.current.guide.Watches() {
+		*at.counts.of(p.ID(), w.Triggers.epoch)++
+		w.current.guide.Pass(at, p.ID())
 	}
 	p.awaitDelay(at.pos)
 }
 
-// StrikeAt is like [World.Strike] for a place.
-func (w *World) StrikeAt(at *Place, node int, actions []course.Step) {
-	nth := *at.counts.of(node, w.watch.epoch)
-	w.strike(course.Trigger{Name: at.Name, InCode: true, Nth: int(nth)}, node, actions)
-}
-
 // PlaceNames returns the names of the places, each once.
-func (w *World) PlaceNames() (names []string) {
-	for _, at := range w.Places {
+func (pl *Places) PlaceNames() (names []string) {
+	for _, at := range pl.All {
 		names = ordered.Add(names, at.Name)
 	}
 	return names

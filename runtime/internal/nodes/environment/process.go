@@ -3,10 +3,10 @@
 package environment
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/common/draw"
-	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -15,17 +15,19 @@ import (
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
 // They do nothing once it has ended.
 type Process struct {
-	machine   *machine
-	ended     bool
-	isStopped bool // the recovery has asked the node to stop, so only its sockets and responses still reach it
-	lastTimer uint64
-	dir       string                 // "" until it has asked for its directory
-	coroutine *coroutine             // that is in the middle of its task, or nil
-	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
-	samples   [8]sample              // the latest of each covergroup; groups beyond these share the places
-	settled   [16]probe.Visit        // likewise, the latest visit of each lasting topic, whose repetition is no news
-	test      test
-	silences  []silence
+	Statements Statements
+	Storage    Storage
+	Test       Test
+
+	machine    *machine
+	ended      bool
+	isStopped  bool // the recovery has asked the node to stop, so only its sockets and responses still reach it
+	hasStopped bool // its function for c.Stops and its cleanups have returned
+	lastTimer  uint64
+	coroutine  *coroutine             // that is in the middle of its task, or nil
+	receiving  [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
+	samples    [8]sample              // the latest of each covergroup; groups beyond these share the places
+	settled    [16]probe.Visit        // likewise, the latest visit of each lasting topic, whose repetition is no news
 
 	hasSockets bool                                     // it uses connections or calls, which work before Start returns
 	host       *sockets.Host                            // or nil
@@ -33,13 +35,22 @@ type Process struct {
 	early      []task                                   // the other messages that have come before Start has returned
 }
 
+func newProcess(m *machine) *Process {
+	p := &Process{machine: m}
+	p.Statements.p, p.Storage.p, p.Test.p = p, p, p
+	return p
+}
+
 // ID returns the number of the node.
 func (p *Process) ID() int { return p.machine.id }
+
+// HasEnded reports whether the process has crashed.
+func (p *Process) HasEnded() bool { return p.ended }
 
 // Refuse ends the run with a mistake of the harness.
 func (p *Process) Refuse(format string, args ...any) {
 	if !p.ended {
-		p.machine.w.Refuse(Mistakef(format, args...))
+		p.machine.w.Verdict.Refuse(Mistakef(format, args...))
 	}
 }
 
@@ -47,7 +58,7 @@ func (p *Process) Refuse(format string, args ...any) {
 func (p *Process) mayAct() bool {
 	const advice = "(let c.Start create every part of a node, including its goroutines: one that a package starts once works for all nodes)"
 	w := p.machine.w
-	running := w.running
+	running := w.turn.running
 	switch {
 	case running == p || running == nil: // no process runs during a check
 		return !p.ended
@@ -69,11 +80,11 @@ func (p *Process) survives(call course.Call, object any) bool {
 	}
 	p.workShortly()
 	m := p.machine
-	m.w.deeds++
+	m.w.current.deeds++
 	if m.w.Trail.on {
 		p.passPoint(call, object)
 	}
-	name := m.w.noteCall(object)
+	name := m.w.Ledger.noteCall(object)
 	crashWaitsForThisKind := m.planned.Before == call || m.crashIsDue
 	if !crashWaitsForThisKind {
 		return true
@@ -96,7 +107,7 @@ func (p *Process) Exit() {
 		return
 	}
 	m := p.machine
-	if m.w.running == nil {
+	if m.w.turn.running == nil {
 		p.Refuse("a check calls env.Exit (call it only in a node)")
 		return
 	}
@@ -112,127 +123,15 @@ func (p *Process) Exit() {
 func (m *machine) exit(restarts bool) {
 	m.hasExited = true
 	m.exits++
+	m.w.checks.Observe(check.Event{Kind: check.Exited, Node: m.id})
 	if restarts {
-		m.w.schedule(ending{at: m.w.network.clock + m.w.spec.Timeout, step: course.Step{Verb: course.Start, Nodes: course.Only(m.id)}})
+		m.w.stepper.endings.Add(clock.Ending{At: m.w.clocks.Now() + m.w.current.spec.Timeout, Step: course.Step{Verb: nemesis.Start, Nodes: course.Only(m.id)}})
 	}
 	m.crash(course.Crash{Loses: course.LosesNothing})
 }
 
-// A task is one call of the user's code. It is a struct because a closure would allocate.
-type task struct {
-	kind    taskKind
-	from    int
-	message any
-	request Request
-	timer   func()
-}
-
-type taskKind uint8
-
-const (
-	waking taskKind = iota // only the timers of package time fire
-	starting
-	receiving
-	serving
-	firing
-	resuming  // the holds that are due end
-	gathering // the messages of several links arrive together
-)
-
-// run lets the node do a task, and checks the result.
-func (m *machine) run(t task) {
-	w := m.w
-	probe.Node(m.id)
-	sharing.Enter(m.id)
-	w.Tally.noteTask(m, t.kind, t.from)
-	p := m.process
-	w.running = p
-	w.event++
-	w.watcher.events.Add(1)
-	w.history.beginTask(t.kind)
-	if w.pace.TakesTime() {
-		p.workShortly()
-	} else {
-		m.lendClock()
-	}
-	draw.SetInNode(true)
-	if m.isFaulty {
-		p.workUnjudged(t)
-	} else {
-		p.work(t)
-	}
-	draw.SetInNode(false)
-	p.flushOutput()
-	w.event++
-	w.running = nil
-	w.noteEdges(m.id)
-	if w.halted {
-		return
-	}
-	if len(w.liars.outbox) > 0 {
-		w.emptyOutbox()
-	}
-	if m.hasFlooded && m.process != nil {
-		m.breakDown("floods a link")
-	}
-	m.hasFlooded = false
-	w.weigh()
-	if m.crashIsDue {
-		m.crashAsPlanned()
-	}
-	if w.Trail.crashIsDue && m.process != nil {
-		m.crashAtPoint()
-	}
-	if probe.Tracing() && len(m.holds) == 0 {
-		m.traceState()
-	}
-	w.checkAlways()
-	m.reviewSilences()
-	if m.restarts && !w.over {
-		m.start()
-	}
-	w.abandonIfDue()
-}
-
-// work returns when the node has done a task, or is blocked or held.
-func (p *Process) work(t task) {
-	w := p.machine.w
-	if w.Scheduler != nil {
-		p.schedule(t)
-		return
-	}
-	p.call(t)
-	p.catchUp()
-	w.refuseStarted()
-}
-
-func (p *Process) do(t *task) {
-	m := p.machine
-	spec := m.w.spec
-	goroutines.Acquire(p) // a task happens after c.Start has returned
-	switch t.kind {
-	case starting:
-		p.awaitRestart()
-		node := spec.Start(p)
-		goroutines.Release(p)
-		if !p.ended {
-			m.node = node
-			m.hasStarted = true
-			m.noteTrust()
-		}
-		for _, t := range p.early {
-			p.receive(t.from, t.message)
-		}
-	case receiving:
-		p.receive(t.from, t.message)
-	case serving:
-		spec.Do[t.request.op](m.node, t.request)
-		m.w.clients.requests[t.request.ID-1].server = nil
-	case firing:
-		t.timer()
-	case resuming:
-		m.wakeDue()
-	case gathering:
-		p.gather()
-	}
+// tell passes a call of the process on to the checks.
+func (p *Process) tell(e check.Event) {
+	e.Node, e.By = p.ID(), p
+	p.machine.w.checks.Observe(e)
 }

@@ -7,9 +7,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/sim"
-	"github.com/ijongo/ijongo/runtime/tool/probe"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/network"
 )
 
 // A recovery is the end of a run, in which the faults are over and the checks of liveness have to come true. If the
@@ -17,184 +20,204 @@ import (
 // return of a node would hide. The last phase has all nodes.
 //
 // Requests can hide a stall too, as a new write brings a lost one along. So a phase may first have to succeed with
-// fewer requests, or with none; see [Spec.First].
+// fewer requests, or with none; see [check.Declared.First].
 type recovery struct {
-	begun   bool
-	random  rand.PCG
-	present course.Set  // the nodes that take part in the current phase
-	ids     []int       // the honest ones among them, as a list for c.Quorum
-	demands *Demands    // for which it makes requests now
-	passed  []checkPart // that have ended in a known failure in this phase
+	recoveryState
+	phase
 
-	// These fields separate earlier work from the new work that awaitWork demands.
-	firstNewSlot uint64 // each member has to decide this slot or a later slot
-	oldDecisions int    // the number of earlier decisions, all of which each member has to know
-	oldRequests  int    // the number of earlier requests, whose answers do not count
+	checks    *check.Set
+	clocks    *clock.Clocks
+	current   *current
+	faults    *faults
+	learned   *Learned
+	network   *network.Network
+	options   *Options
+	processes *Processes
+	scheduler *goroutines.Scheduler
+	stepper   *stepper
+	tally     *Tally
+	timeline  *timeline
+	trail     *Trail
+	transport *transport
+	triggers  *Triggers
+	verdict   *Verdict
+	watchdog  *watchdog
+}
 
-	beganAt    time.Duration // when the current phase began, on the clock that is furthest
-	healedAt   time.Duration // the same on the network's clock
-	firstTasks int           // Tally.Tasks at that time
+type recoveryState struct {
+	begun        bool
+	random       rand.PCG
+	firstBeganAt time.Duration // healedAt of the first phase
+	turns        int           // counts the calls of askNext
 
 	// arrivedAt has when each kind of message has last arrived. It is nil until half the time to recover is over,
 	// which few runs see.
 	arrivedAt map[string]time.Duration
 
-	firstBeganAt time.Duration // healedAt of the first phase
+	countsTraffic, namesTraffic bool // awaitQuiet wants to hear of each message, and of its name
+}
+
+// A phase is the recovery of some nodes.
+type phase struct {
+	present course.Set     // the nodes that take part
+	ids     []int          // the honest ones among them, as a list for c.Quorum
+	demands *check.Demands // for which it makes requests now
+	passed  []check.Part   // that have ended in a known failure
+
+	beganAt    time.Duration // on the clock that is furthest
+	healedAt   time.Duration // the same on the network's clock
+	firstTasks int           // Tally.Tasks at that time
 
 	lastAsked int // the node that askNext has chosen last, or -1
-	turns     int // counts the calls of askNext
-
-	traffic *traffic // nil unless awaitQuiet is counting
 }
+
+func (r *recovery) reset() { r.recoveryState = recoveryState{} }
 
 // pollsPerTimeout is how often the recovery evaluates its checks.
 const pollsPerTimeout = 4
 
 // waitedAt returns how long a check has been waited for at a poll.
-func (w *World) waitedAt(poll int) time.Duration {
-	return time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+func (r *recovery) waitedAt(poll int) time.Duration {
+	return time.Duration(poll) * r.current.spec.Timeout / pollsPerTimeout
 }
 
-// Settle ends the faults, and waits for the checks of liveness.
-func (w *World) Settle() *sim.Violation {
-	if !w.over {
-		w.playRecovery()
+// settle ends the faults, and waits for the checks of liveness.
+func (r *recovery) settle() {
+	if !r.verdict.over {
+		r.playRecovery()
 	}
-	w.judgeOverflow()
-	w.checkLeftovers()
-	return w.violation
+	r.judgeOverflow()
+	r.checks.Observe(check.Event{Kind: check.Ended})
 }
 
-func (w *World) playRecovery() {
-	w.beginRecovery()
-	if w.away != 0 {
-		w.traceRecovery(w.away)
-		w.mildness.isOver = true
-		rest := w.all() &^ w.away
-		w.cut(course.Step{Verb: course.Partition, Nodes: w.away, To: rest})
-		w.Tally.Away = w.recoverWith(rest)
+func (r *recovery) playRecovery() {
+	r.beginRecovery()
+	if r.current.away != 0 {
+		r.timeline.traceRecovery(r.current.away)
+		r.faults.mildness.isOver = true
+		rest := r.current.all() &^ r.current.away
+		r.transport.cut(course.Step{Verb: nemesis.Partition, Nodes: r.current.away, To: rest})
+		r.tally.Away = r.recoverWith(rest)
 	}
-	if !w.over {
-		w.traceRecovery(0)
-		if w.recoverWith(w.all()) && w.awaitQuiet() {
-			w.linger()
-			w.awaitLocks()
-			w.noteStarting()
-			w.noteQuorum()
+	if !r.verdict.over {
+		r.timeline.traceRecovery(0)
+		if r.recoverWith(r.current.all()) && r.awaitQuiet() {
+			r.linger()
+			r.watchdog.awaitLocks()
+			r.noteStarting()
+			r.noteQuorum()
 		}
-		if !w.over {
-			w.noteWaiters(w.honest(w.recovery.present), false)
+		if !r.verdict.over {
+			r.trail.noteWaiters(r.current.honest(r.present), false)
 		}
-		w.stopNodes() // also without a quorum
+		r.stopNodes() // also without a quorum
 	}
-	w.noteWaitings()
+	r.trail.noteWaitings()
 }
 
-func (w *World) beginRecovery() {
-	r := &w.recovery
+func (r *recovery) beginRecovery() {
 	r.begun = true
 	r.turns = 0
-	r.firstBeganAt = w.network.clock
-	r.random.Seed(w.seed, 0)
+	r.firstBeganAt = r.clocks.Now()
+	r.random.Seed(r.current.seed, 0)
 }
 
-// recoverWith is a phase of the recovery. It reports whether all checks have held.
-func (w *World) recoverWith(present course.Set) bool {
-	w.beginPhase(present)
-	if first := w.spec.First; first != nil {
-		if !w.awaitChecks(first) {
+// recoverWith is a phase of the recovery. It reports whether all checks have been true.
+func (r *recovery) recoverWith(present course.Set) bool {
+	r.beginPhase(present)
+	if first := r.current.spec.Checks.First; first != nil {
+		if !r.awaitChecks(first) {
 			return false
 		}
-		if isIdle := len(first.Repeated) == 0; isIdle && !w.someAway() {
-			if w.spec.Stop != nil { // nodes stop only once, and a request might free a goroutine that would stay
+		if isIdle := len(first.Repeated) == 0; isIdle && !r.someAway() {
+			if r.current.spec.Checks.Stop != nil { // nodes stop only once, and a request might free a goroutine that would stay
 				return true
 			}
-			if !w.awaitQuiet() {
+			if !r.awaitQuiet() {
 				return false
 			}
 		}
 	}
-	return w.awaitChecks(&w.spec.Demands)
+	return r.awaitChecks(&r.current.spec.Checks.Demands)
 }
 
 // beginPhase ends the faults of some nodes, and starts those that are down.
-func (w *World) beginPhase(present course.Set) {
-	r := &w.recovery
-	r.demands = &w.spec.Demands
+func (r *recovery) beginPhase(present course.Set) {
+	r.demands = &r.current.spec.Checks.Demands
 	r.passed = r.passed[:0]
-	w.series = series{}
+	r.faults.series = series{}
 	r.present = present
 	r.ids = r.ids[:0]
-	for id := range w.honest(present).Each {
+	for id := range r.current.honest(present).Each {
 		r.ids = append(r.ids, id)
 	}
 	r.lastAsked = -1
-	r.beganAt = w.furthest().clock
-	r.healedAt = w.network.clock
-	r.firstTasks = w.Tally.Tasks
-	w.heal(present)
-	w.onNodes(present, (*machine).start)
+	r.beganAt = r.clocks.Of(r.clocks.Furthest())
+	r.healedAt = r.clocks.Now()
+	r.firstTasks = r.tally.Tasks
+	r.stepper.heal(present)
+	r.processes.onNodes(present, (*machine).start)
 }
 
-// awaitChecks waits for some demands, and then for the final checks. It reports whether all have held.
-func (w *World) awaitChecks(demands *Demands) bool {
-	r := &w.recovery
+// awaitChecks waits for some demands, and then for the final checks. It reports whether all have been true.
+func (r *recovery) awaitChecks(demands *check.Demands) bool {
 	r.demands = demands
-	r.oldRequests = len(w.clients.requests)
+	log := &r.checks.History.Log
+	work := r.newPoll(check.Work, 0)
+	work.Demands, work.OldRequests = demands, len(r.checks.History.Requests)
 	// The first decision may have been under way already, so only the second shows that the protocol still works.
 	for range 2 {
-		r.firstNewSlot = w.log.end
-		r.oldDecisions = len(w.log.decisions)
-		w.Tally.chronicler.noteWork()
-		if !w.awaitWork() {
+		work.FirstNewSlot, work.OldDecisions = log.End, log.Len()
+		r.tally.chronicler.noteWork()
+		if !r.awaitWork(work) {
 			return false
 		}
 	}
-	return w.awaitFinalState()
+	return r.awaitFinalState()
 }
 
 // awaitWork makes requests until the members have done their work, and reports whether they have.
-func (w *World) awaitWork() bool {
+func (r *recovery) awaitWork(work *check.Poll) bool {
 	next := 0 // the poll at which to make the next requests
-	for poll := 0; !w.over; poll++ {
-		w.awaitSleepers()
-		members := w.members()
-		stall := w.checkWork(members)
-		if stall.isNone() {
+	for poll := 0; !r.verdict.over; poll++ {
+		r.awaitSleepers()
+		members := r.members()
+		work.Members, work.Passed = members, r.passed
+		stall := r.checks.Poll(work)
+		if stall == nil {
 			return true
 		}
-		if w.giveUpIfDue(poll, stall) {
+		if r.giveUpIfDue(poll, stall) {
 			break
 		}
 		if poll == next {
-			w.askNext(w.toAsk(members, poll))
-			next += w.pauseAfter(poll)
+			r.askNext(r.toAsk(members, poll))
+			next += r.pauseAfter(poll)
 		}
-		w.wait(w.spec.Timeout / pollsPerTimeout)
+		r.stepper.wait(r.current.spec.Timeout / pollsPerTimeout)
 	}
 	return false
 }
 
 // pauseAfter returns the number of polls until the next requests. Clients back off at random, because steady requests
 // can keep proposers interrupting each other for ever. The longest pause grows with time, up to three timeouts.
-func (w *World) pauseAfter(poll int) int {
-	longest := min(1+poll/(2*len(w.machines)), 3*pollsPerTimeout)
-	return 1 + int(w.recovery.random.Uint64()%uint64(longest))
+func (r *recovery) pauseAfter(poll int) int {
+	longest := min(1+poll/(2*len(r.processes.machines)), 3*pollsPerTimeout)
+	return 1 + int(r.random.Uint64()%uint64(longest))
 }
 
 // toAsk returns the nodes that get the requests of a poll. If the members alone do not get the work done, the others
 // may be their clients.
-func (w *World) toAsk(members course.Set, poll int) course.Set {
-	if w.waitedAt(poll) >= w.spec.Recovery/4 {
-		return w.honest(w.recovery.present)
+func (r *recovery) toAsk(members course.Set, poll int) course.Set {
+	if r.waitedAt(poll) >= r.current.spec.Recovery/4 {
+		return r.current.honest(r.present)
 	}
 	return members
 }
 
 // askNext calls the repeated operations on the member whose turn it is, with the first value of each argument. An
 // operation that is limited to some nodes goes to those in turn.
-func (w *World) askNext(members course.Set) {
-	r := &w.recovery
+func (r *recovery) askNext(members course.Set) {
 	later := members &^ course.AllOf(r.lastAsked+1) // the members with a higher number
 	if later != 0 {
 		members = later
@@ -207,238 +230,107 @@ func (w *World) askNext(members course.Set) {
 	ops := r.demands.Repeated
 	first := int(r.random.Uint64() % course.MaxOps)
 	for i := range ops {
-		w.Tally.RecoveryHasAsked = true
-		call := course.Step{Verb: course.Do, Nodes: course.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]}
-		if on := w.spec.Ops[call.Op].On; on != 0 {
-			call.Nodes = w.honest(on & r.present).Nth(r.turns)
+		r.tally.RecoveryHasAsked = true
+		call := course.Step{Verb: nemesis.Do, Nodes: course.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]}
+		if on := r.current.spec.Ops[call.Op].On; on != 0 {
+			call.Nodes = r.current.honest(on & r.present).Nth(r.turns)
 		}
-		w.take(call)
+		r.stepper.take(call)
 	}
 	r.turns++
 }
 
-// awaitFinalState waits without requests until the final checks have held for a whole timeout, and reports whether they
-// have. A single poll could come before a message that makes the replicas differ again.
-func (w *World) awaitFinalState() bool {
-	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0 || w.spec.Returns || len(w.flows) > 0
-	if !hasFinalChecks && w.recovery.demands.Progress {
+// awaitFinalState waits without requests until the final checks have been true for a whole timeout, and reports whether
+// they have. A single poll could come before a message that makes the replicas differ again.
+func (r *recovery) awaitFinalState() bool {
+	hasFinalChecks := r.current.spec.Checks.State != nil || len(r.current.spec.Checks.Finally) > 0 || r.current.spec.Checks.Returns || r.checks.History.HasStreams()
+	if !hasFinalChecks && r.demands.Progress {
 		return true // awaitWork has already given the messages in flight time to arrive
 	}
-	held := 0 // the number of polls in a row at which the checks have held
-	for poll := 0; !w.over; poll++ {
-		w.awaitSleepers()
-		w.Tally.chronicler.noteFinalState()
-		stall, compared := w.checkFinalState(w.members())
-		if stall.isNone() {
-			held++
+	inARow := 0 // the polls at which the checks have been true
+	for poll := 0; !r.verdict.over; poll++ {
+		r.awaitSleepers()
+		r.tally.chronicler.noteFinalState()
+		final := r.newPoll(check.FinalState, r.members())
+		if stall := r.checks.Poll(final); stall == nil {
+			inARow++
 		} else {
-			held = 0
-			if w.giveUpIfDue(poll, stall) {
+			inARow = 0
+			if r.giveUpIfDue(poll, stall) {
 				return false
 			}
 		}
-		if held > pollsPerTimeout {
-			w.Tally.Settled = w.Tally.Settled || compared
+		if inARow > pollsPerTimeout {
+			r.tally.Settled = r.tally.Settled || final.HadSubject
 			return true
 		}
-		w.wait(w.spec.Timeout / pollsPerTimeout)
+		r.stepper.wait(r.current.spec.Timeout / pollsPerTimeout)
 	}
 	return false
 }
 
-// giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
-// fails the run, or leaves it without a verdict if the protocol is not to blame. After a known failure the wait goes on
-// for the other checks.
-func (w *World) giveUpIfDue(poll int, s stall) bool {
-	if w.someAway() && (!w.hasQuorum() || w.lacksCallees()) {
-		return true // the protocol promises nothing, so go on to the phase with all nodes
+// newPoll returns a poll of the current phase.
+func (r *recovery) newPoll(stage check.Stage, members course.Set) *check.Poll {
+	return &check.Poll{
+		Stage: stage, Present: r.present, Members: members, SomeAway: r.someAway(), Passed: r.passed,
 	}
-	if w.spec.Faulty != 0 && w.lacksCallees() {
-		w.endWithoutVerdict("only faulty nodes could take a request")
-		return true
-	}
-	waited := w.waitedAt(poll)
-	if waited >= w.spec.Recovery/2 && w.recovery.arrivedAt == nil {
-		w.recovery.arrivedAt = map[string]time.Duration{}
-	}
-	if waited < w.spec.Recovery {
-		return false
-	}
-	if waited < w.spec.Recovery+w.extraTime() {
-		if poll%(course.Patience*pollsPerTimeout) == 0 {
-			probe.Step() // a long recovery is no hang
-		}
-		return false
-	}
-	if w.endsAtDeadlock() {
-		w.checkLocks()
-	}
-	switch {
-	case w.over:
-		return true
-	case !w.hasQuorum() && s.check != checkStopped:
-		w.Tally.NoVerdict = noQuorum
-		return true
-	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
-		w.endWithoutVerdict("no run had decided or answered anything yet")
-	case s.check == checkStopped:
-		state, text := w.explainLeak(&w.machines[s.part])
-		w.fail(s.check, state, "%s, after %v without faults%s", text, waited.Round(time.Millisecond), w.butLiars())
-	case w.someAway():
-		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), waited.Round(time.Millisecond), w.away, w.advice(s))
-	default:
-		w.fail(s.check, s.state, "%s, after %v without faults%s%s", w.explain(s), waited.Round(time.Millisecond), w.butLiars(), w.advice(s))
-	}
-	if !w.over {
-		w.recovery.passed = append(w.recovery.passed, checkPart{s.check, s.part})
-		return false
-	}
-	w.Facts.Stalled = true
-	w.Facts.Repeating = w.repeating()
-	w.Trail.endsWithRequests = s.needsDecision() || s.check == checkDurable
-	if s.check == checkStopped {
-		w.noteWaiters(course.Only(s.part), s.hasStopped())
-	} else {
-		w.noteWaiters(w.honest(w.recovery.present), false)
-	}
-	if w.violation != nil && w.Scheduler != nil && probe.Tracing() {
-		w.traceWaits()
-	}
-	return true
-}
-
-// butLiars returns the words that follow "without faults" if some nodes are faulty.
-func (w *World) butLiars() string {
-	if w.spec.Faulty == 0 {
-		return ""
-	}
-	return " but those of " + w.spec.Faulty.String()
-}
-
-// repeating returns the kinds of message that have arrived in the last half of the time to recover.
-func (w *World) repeating() (kinds []string) {
-	for kind, at := range w.recovery.arrivedAt {
-		if w.network.clock-at <= w.spec.Recovery/2 {
-			kinds = append(kinds, kind)
-		}
-	}
-	slices.Sort(kinds)
-	return kinds
-}
-
-// extraTime returns how much longer than the default the recovery waits. A timeout that doubles during a fault ends up as
-// long as the fault, and may have to run out several times. A node may also wait for a long timer that it has set.
-func (w *World) extraTime() time.Duration {
-	const (
-		mostTasks    = 200_000 // bounds the cost of a real stall
-		mostTimeouts = 3600    // of a timer that is worth waiting for
-	)
-	r := &w.recovery
-	if !w.spec.RecoveryGrows || !w.pace.TakesTime() || w.Tally.Tasks-r.firstTasks > mostTasks {
-		return 0
-	}
-	w.noteScheduledTimers()
-	return max(3*r.beganAt, min(w.Tally.LongestTimer, mostTimeouts*w.spec.Timeout)).Truncate(w.spec.Timeout)
-}
-
-// furthest returns the machine whose clock is ahead of all others.
-func (w *World) furthest() *machine {
-	furthest := &w.machines[0]
-	for id := range w.machines {
-		if m := &w.machines[id]; m.clock > furthest.clock {
-			furthest = m
-		}
-	}
-	return furthest
-}
-
-func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.hasResults() }
-
-func (w *World) someAway() bool { return w.recovery.present != w.all() }
-
-// lacksCallees reports whether an operation that the recovery calls is limited to nodes that are away or faulty.
-func (w *World) lacksCallees() bool {
-	return slices.ContainsFunc(w.recovery.demands.Repeated, func(op int) bool { return w.honest(w.Callees(op)&w.recovery.present) == 0 })
-}
-
-const noQuorum = "c.Quorum was false with all nodes present"
-
-// noteQuorum takes the verdict from a run of a search whose checks have held, but could not have failed. If only the
-// stalls had none, a c.Quorum that is always false would let a search pass whose other runs happen to recover.
-func (w *World) noteQuorum() {
-	if w.Searching && !w.over && !w.hasQuorum() {
-		w.Tally.NoVerdict = noQuorum
-	}
-}
-
-// hasQuorum reports whether the present nodes are enough, in the view of each of them.
-func (w *World) hasQuorum() bool {
-	if w.spec.Quorum == nil {
-		return true
-	}
-	for _, id := range w.recovery.ids {
-		m := &w.machines[id]
-		m.inspect()
-		if m.node != nil && !w.spec.Quorum(m.node, w.recovery.ids) {
-			return false
-		}
-	}
-	return true
-}
-
-// members returns the present, honest nodes that belong to the cluster, in the view of the node with the longest log.
-func (w *World) members() course.Set {
-	members := w.honest(w.recovery.present)
-	if w.spec.Member == nil {
-		return members
-	}
-	bestInformed := w.nodeWithLongestLog(members)
-	if bestInformed == nil {
-		return members
-	}
-	bestInformed.inspect()
-	for id := range members.Each {
-		if !w.spec.Member(bestInformed.node, id) {
-			members &^= course.Only(id)
-		}
-	}
-	return members
-}
-
-// nodeWithLongestLog returns the machine of the node that has reached the highest slot, or nil if no node is up.
-func (w *World) nodeWithLongestLog(nodes course.Set) (longest *machine) {
-	for id := range nodes.Each {
-		m := &w.machines[id]
-		if m.node == nil {
-			continue
-		}
-		if longest == nil || w.log.ends[id] > w.log.ends[longest.id] {
-			longest = m
-		}
-	}
-	return longest
 }
 
 // punctualSenders returns the nodes whose messages arrive now. In the recovery, one node is sometimes a little late,
 // because nodes in perfect step can split their votes for ever. Real networks have enough jitter to prevent that.
-func (w *World) punctualSenders() course.Set {
-	if !w.recovery.begun {
-		return w.all()
+func (r *recovery) punctualSenders() course.Set {
+	if !r.begun {
+		return r.current.all()
 	}
 	// Only every second delivery has a late node, so that no message is late twice.
-	delivery := w.network.clock / w.Latency()
+	delivery := r.clocks.Now() / r.current.latency()
 	if delivery%2 == 0 {
-		return w.all()
+		return r.current.all()
 	}
-	late := int(w.recovery.random.Uint64() % uint64(len(w.machines)))
-	return w.all() &^ course.Only(late)
+	late := int(r.random.Uint64() % uint64(len(r.processes.machines)))
+	return r.current.all() &^ course.Only(late)
 }
 
 // noteStarting notes the nodes that are stuck in Start, and so have taken no part in the checks.
-func (w *World) noteStarting() {
-	for id := range w.honest(w.all()).Each {
-		if m := &w.machines[id]; m.process != nil && len(m.holds) == 0 && m.node == nil && w.Tally.Waived == "" {
-			w.Tally.Starting |= course.Only(id)
+func (r *recovery) noteStarting() {
+	for id := range r.current.honest(r.current.all()).Each {
+		if m := &r.processes.machines[id]; m.process != nil && len(m.delays) == 0 && m.node == nil && r.tally.Waived == "" {
+			r.tally.Starting |= course.Only(id)
 		}
 	}
+}
+
+// awaitSleepers lets up to a timeout pass, until no node without goroutines sleeps in the middle of a task.
+func (r *recovery) awaitSleepers() {
+	for left := r.current.spec.Timeout; left > 0 && !r.verdict.over; {
+		d := time.Duration(0)
+		for id := range r.present.Each {
+			if m := &r.processes.machines[id]; m.isBusy() {
+				d = max(d, m.nextDelayEnd()-m.now(), time.Microsecond)
+			}
+		}
+		if d == 0 {
+			return
+		}
+		r.stepper.wait(min(d, left))
+		left -= d
+	}
+}
+
+// linger lets a run that has passed go on for as long as the experiment asks, so that it compares with one that stalls.
+func (r *recovery) linger() {
+	x := &r.options.Experiment
+	next := 0
+	for poll := 0; r.clocks.Now()-r.firstBeganAt < x.Until && !r.verdict.over; poll++ {
+		if x.Requests && poll == next {
+			r.askNext(r.members())
+			next += r.pauseAfter(poll)
+		}
+		r.stepper.wait(r.current.spec.Timeout / pollsPerTimeout)
+	}
+}
+
+// hasPassed reports whether a part of a check has ended in a known failure, in this phase of the recovery.
+func (r *recovery) hasPassed(name string, part int) bool {
+	return slices.Contains(r.passed, check.Part{Check: name, Index: part})
 }

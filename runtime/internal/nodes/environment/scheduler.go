@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -37,36 +38,36 @@ func (p *Process) schedule(t task) {
 	if t.kind != waking {
 		do = func() { p.do(&t) }
 	}
-	draw.SetOwnDisk(p.dir != "")
+	draw.SetOwnDisk(p.Storage.dir != "")
 	m := p.machine
-	if !m.w.pace.TakesTime() { // such runs were saved with all turns in one piece
-		m.w.Scheduler.Go(m.id, m.clock, do)
-	} else if !m.w.Scheduler.TryGo(m.id, m.clock, do) {
+	if !m.w.current.pace.TakesTime() { // such runs were saved with all turns in one piece
+		m.w.Scheduler.Go(m.id, m.now(), do)
+	} else if !m.w.Scheduler.TryGo(m.id, m.now(), do) {
 		m.endSpin()
 	}
 	if !p.ended {
 		sharing.NoteHeldLocks()
 	}
-	m.w.checkRaces()
-	m.w.checkCycles()
+	m.w.Verdict.checkRaces()
+	m.w.watchdog.checkCycles()
 }
 
 // endSpin goes on with an event in which goroutines stay busy. They may spin until a held one goes on, while no time
 // passes. So the holds end early, before the node counts as busy for ever.
 func (m *machine) endSpin() {
 	const mostRounds = 100 // a goroutine may be held again
-	for round := 0; round < mostRounds && len(m.holds) > 0; round++ {
-		m.expireHolds()
-		if m.w.Scheduler.TryGo(m.id, m.clock, m.wakeDue) {
+	for round := 0; round < mostRounds && len(m.delays) > 0; round++ {
+		m.expireDelays()
+		if m.w.Scheduler.TryGo(m.id, m.now(), m.wakeDue) {
 			return
 		}
 	}
-	m.w.Scheduler.Go(m.id, m.clock, m.wakeDue)
+	m.w.Scheduler.Go(m.id, m.now(), m.wakeDue)
 }
 
-func (m *machine) expireHolds() {
-	for i := range m.holds {
-		m.holds[i].due = m.clock
+func (m *machine) expireDelays() {
+	for i := range m.delays {
+		m.delays[i].due = m.now()
 	}
 }
 
@@ -79,65 +80,34 @@ type spins struct {
 	count int
 }
 
-// onSpin lets others go on if a goroutine polls at points without blocking, as Go would preempt it. If that does not
-// help, it may wait for a held goroutine, and is held as long. A loop that still goes on is a hang. OnSpin reports
-// whether the goroutine is at a place at which it can be stopped.
-func (w *World) onSpin() bool {
-	p := w.running
-	if p == nil || w.inPoint || !w.pace.TakesTime() || !p.mayHold() {
-		return false
-	}
-	w.inPoint = true
-	_, _, isPlace := goroutines.CurrentPoint()
-	w.inPoint = false
-	if !isPlace {
-		return false
-	}
-	if w.spins.event != w.event {
-		w.spins = spins{event: w.event}
-	}
-	w.spins.count++
-	if w.spins.count <= yields || !p.awaitHeld() {
-		w.Scheduler.Preempt()
-	}
-	return true
-}
-
-// awaitHeld lets a goroutine that spins wait for the held goroutines of its node, and reports whether there are any.
-func (p *Process) awaitHeld() bool {
+// awaitDelayed lets a goroutine that spins wait for the held goroutines of its node, and reports whether there are any.
+func (p *Process) awaitDelayed() bool {
 	m := p.machine
 	switch {
-	case !slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSpin }):
+	case !slices.ContainsFunc(m.delays, func(h delay) bool { return !h.isSpin }):
 		return false
-	case p.mayHold():
-		p.hold(hold{due: min(m.nextHoldEnd(), m.after(m.w.spec.Timeout)), isSpin: true})
+	case p.mayDelay():
+		p.wait(delay{due: min(m.nextDelayEnd(), m.after(m.w.current.spec.Timeout)), isSpin: true})
 	default: // other nodes may need its locks
-		m.expireHolds()
+		m.expireDelays()
 		m.wakeDue()
 		m.w.Scheduler.Preempt()
 	}
 	return true
 }
 
-// refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.
-func (w *World) refuseStarted() {
-	if c := draw.TakeStarted(); c != nil {
-		w.Refuse(fmt.Errorf("%s: a node starts a goroutine or a real timer, so its runs would not replay (write c.Goroutines = true)", c.Pos))
-	}
-}
-
 // scheduleChecks wraps the user's functions that inspect nodes, so that they run under the scheduler. Such a function
 // can then talk to a goroutine of a node. If it blocks for ever, the run ends with an error and does not hang.
 func (w *World) scheduleChecks() {
-	s := w.spec
+	s := &w.current.spec.Checks
 	if f := s.State; f != nil {
 		s.State = func(n any) string { return ask(w, "c.Converge", func() string { return f(n) }) }
 	}
-	if f := s.Member; f != nil {
-		s.Member = func(n any, id int) bool { return ask(w, "c.Member", func() bool { return f(n, id) }) }
+	if f := w.current.spec.Member; f != nil {
+		w.current.spec.Member = func(n any, id int) bool { return ask(w, "c.Member", func() bool { return f(n, id) }) }
 	}
-	if f := s.Quorum; f != nil {
-		s.Quorum = func(n any, ids []int) bool { return ask(w, "c.Quorum", func() bool { return f(n, ids) }) }
+	if f := w.current.spec.Quorum; f != nil {
+		w.current.spec.Quorum = func(n any, ids []int) bool { return ask(w, "c.Quorum", func() bool { return f(n, ids) }) }
 	}
 	for i, c := range s.Silences {
 		s.Silences[i].Holds = func(n any, peer int) bool { return ask(w, c.Name, func() bool { return c.Holds(n, peer) }) }
@@ -147,7 +117,7 @@ func (w *World) scheduleChecks() {
 			s.Accepts[i].Should = func(n any) bool { return ask(w, "c.Accepts", func() bool { return c.Should(n) }) }
 		}
 	}
-	for _, checks := range [...][]Check{s.Always, s.Finally} {
+	for _, checks := range [...][]check.Condition{s.Always, s.Finally} {
 		for i, c := range checks {
 			checks[i].Holds = func(up []any) error { return ask(w, c.Name, func() error { return c.Holds(up) }) }
 		}
@@ -158,13 +128,13 @@ const blockedAdvice = "(read fields without their lock, since no other goroutine
 
 // ask calls f under the scheduler. If f stays blocked, the run ends with a mistake of the harness.
 func ask[T any](w *World, name string, f func() T) (result T) {
-	if w.over {
+	if w.Verdict.over {
 		return result
 	}
 	returned := w.Scheduler.Ask(func() { result = f() })
-	w.checkRaces()
+	w.Verdict.checkRaces()
 	if !returned {
-		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, blockedAdvice))
+		w.Verdict.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, blockedAdvice))
 	}
 	return result
 }
@@ -177,7 +147,7 @@ func (m *machine) describe(node fmt.Stringer) (text string) {
 	}
 	returned := s.Peek(func() { text = narrate.Describe(node) })
 	if !returned {
-		m.w.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", course.Name(m.id), blockedAdvice))
+		m.w.Verdict.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", course.Name(m.id), blockedAdvice))
 	}
 	return text
 }

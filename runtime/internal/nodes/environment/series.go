@@ -6,14 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // This file keeps the promise of a harness's LongestFault. Two faults in a row are one long fault to a node, and
 // shrinking merges them. So the world enforces the bound, whoever has made the steps.
-
-// calmTimeouts is for how many timeouts nothing may be wrong between two series, so that nodes hear from each other.
-const calmTimeouts = 4
 
 // A series is a sequence of faults with too little calm between them.
 type series struct {
@@ -25,79 +24,63 @@ type series struct {
 
 // admit reports whether a step may act. It shortens an Advance, during which no message arrives, to what is left of the
 // series.
-func (w *World) admit(s *course.Step) bool {
-	if !w.spec.FaultsBounded || !s.Verb.Disturbs() {
+func (fs *faults) admit(s *course.Step) bool {
+	if !fs.current.spec.FaultsBounded || !s.Verb.Disturbs() {
 		return true
 	}
-	left := w.spec.LongestFault - w.series.lasted
-	if w.series.isSpent || left <= 0 {
-		w.Tally.Shortened = true
+	left := fs.current.spec.LongestFault - fs.series.lasted
+	if fs.series.isSpent || left <= 0 {
+		fs.tally.Shortened = true
 		return false
 	}
-	w.series.isOn = true
-	w.series.calm = 0
-	if s.Verb == course.Advance {
+	fs.series.isOn = true
+	fs.series.calm = 0
+	if s.Verb == nemesis.Advance {
 		s.Time = min(s.Time, left)
-		w.series.lasted += s.Time
+		fs.series.lasted += s.Time
 	}
 	return true
 }
 
 // untilSeriesChanges returns how long it is until the series is spent or over.
-func (w *World) untilSeriesChanges() time.Duration {
+func (fs *faults) untilSeriesChanges() time.Duration {
 	switch {
-	case !w.series.isOn:
-		return never
-	case w.series.isSpent:
-		return calmTimeouts*w.spec.Timeout - w.series.calm
+	case !fs.series.isOn:
+		return clock.Never
+	case fs.series.isSpent:
+		return fs.current.spec.Calm() - fs.series.calm
 	}
-	return max(w.spec.LongestFault-w.series.lasted, 0)
+	return max(fs.current.spec.LongestFault-fs.series.lasted, 0)
 }
 
 // passSeries adds time to the series.
-func (w *World) passSeries(d time.Duration) {
-	s := &w.series
+func (fs *faults) passSeries(d time.Duration) {
+	s := &fs.series
 	if !s.isOn {
 		return
 	}
 	s.lasted += d
-	if s.isSpent || !w.isDisturbed() {
+	if s.isSpent || !fs.isDisturbed() {
 		s.calm += d
 	}
-	if s.calm >= calmTimeouts*w.spec.Timeout {
+	if s.calm >= fs.current.spec.Calm() {
 		*s = series{}
 	}
 }
 
-// endSeries ends all faults if the series has reached the bound.
-func (w *World) endSeries() {
-	if w.series.isSpent || w.untilSeriesChanges() > 0 || w.mustStop() {
-		return
-	}
-	w.series.isSpent = true
-	if w.isDisturbed() {
-		w.Tally.Shortened = true
-		w.series.calm = 0
-		w.traceSpent()
-		w.take(course.Step{Verb: course.Heal})
-		w.take(course.Step{Verb: course.Start, Nodes: w.all()})
-	}
-}
-
 // isDisturbed reports whether any fault is in force.
-func (w *World) isDisturbed() bool { return len(w.troubles) > 0 || w.hasFaultBeyondReaders() }
+func (fs *faults) isDisturbed() bool { return len(fs.troubles) > 0 || fs.hasFaultBeyondReaders() }
 
 // hasFaultBeyondReaders is like isDisturbed, but ignores the stalls of [SlowReader].
-func (w *World) hasFaultBeyondReaders() bool {
-	n := &w.network
-	hasTrouble := slices.ContainsFunc(w.troubles, func(t trouble) bool { return !t.slowsReader() })
-	if hasTrouble || len(n.filters) > 0 || n.postponed.InFlight() > 0 {
+func (fs *faults) hasFaultBeyondReaders() bool {
+	hasTrouble := slices.ContainsFunc(fs.troubles, func(t trouble) bool { return !t.slowsReader() })
+	if hasTrouble || fs.network.HasFault() {
 		return true
 	}
-	for id := range w.machines {
-		m := &w.machines[id]
-		isDelayed := slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSleep && h.callback != SlowReader })
-		if !m.runs() || isDelayed || m.crashAwaitsCall() || n.held[id] != 0 {
+	for id := range fs.processes.machines {
+		m := &fs.processes.machines[id]
+		isDelayed := slices.ContainsFunc(m.delays, func(h delay) bool { return !h.isSleep && h.callback != SlowReader })
+		if !m.runs() || isDelayed || m.crashAwaitsCall() {
 			return true
 		}
 	}

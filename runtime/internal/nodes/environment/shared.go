@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 )
 
 // This file ends a run without a verdict if its nodes have shared something of the process; see package sharing.
@@ -16,9 +17,9 @@ import (
 // errShared is the panic that keeps a node from using a shared goroutine.
 var errShared = errors.New("a node uses a goroutine of the whole process")
 
-func (w *World) beginSharing() {
-	sharing.Begin(sharing.Run{Nodes: w.spec.Nodes, Accepted: w.spec.Shared, Stop: func() {
-		w.refuseShared()
+func (v *Verdict) beginSharing() {
+	sharing.Begin(sharing.Run{Nodes: v.current.spec.Nodes, Accepted: v.current.spec.Shared, Stop: func() {
+		v.refuseShared()
 		panic(errShared)
 	}})
 }
@@ -29,26 +30,19 @@ func (m *machine) inspect() {
 	sharing.Enter(m.id)
 }
 
-// on makes the check on the nodes that are up.
-func (c Check) on(up []any) error {
-	sharing.SetChecking(true)
-	defer sharing.SetChecking(false)
-	return c.Holds(up)
-}
-
 // distrustFailure is deferred by a run. A search reports no failure that sharing may have caused. A replay keeps the
 // failure that was saved, unless the crossing is of a kind that fails correct code.
-func (w *World) distrustFailure() {
-	if list := sharing.Unaccepted(); len(list) > 0 && (w.Searching || list[0].Spoils) {
-		w.refuseShared()
+func (v *Verdict) distrustFailure() {
+	if list := sharing.Unaccepted(); len(list) > 0 && (v.options.Searching || list[0].Spoils) {
+		v.refuseShared()
 	}
-	if c := sharing.Lasting(); c != nil && w.violation != nil && w.violation.Oracle == checkStopped {
-		w.Refuse(fmt.Errorf("%s: c.Stops cannot tell a leak from this goroutine, which its package starts once for a process (end it in c.Stops, or leave that check out)", c.Pos))
+	if c := sharing.Lasting(); c != nil && v.violation != nil && v.violation.Check == check.Stops {
+		v.Refuse(fmt.Errorf("%s: c.Stops cannot tell a leak from this goroutine, which its package starts once for a process (end it in c.Stops, or leave that check out)", c.Pos))
 	}
 }
 
 // refuseShared ends the run with a mistake if it has crossings that the harness has not accepted.
-func (w *World) refuseShared() {
+func (v *Verdict) refuseShared() {
 	list := sharing.Unaccepted()
 	if len(list) == 0 {
 		return
@@ -60,7 +54,7 @@ func (w *World) refuseShared() {
 		what += fmt.Sprintf("; %s: %s", c.Pos, c.What)
 		names = append(names, strconv.Quote(c.Name))
 	}
-	w.violated = nil
-	w.Refuse(fmt.Errorf("%s: the runs are inconclusive: %s (%s; if it is harmless, write c.Shared = append(c.Shared, %s))",
+	v.violated = nil
+	v.Refuse(fmt.Errorf("%s: the runs are inconclusive: %s (%s; if it is harmless, write c.Shared = append(c.Shared, %s))",
 		first.Pos, what, first.Remedy, strings.Join(names, ", ")))
 }

@@ -25,10 +25,8 @@ func (s *extraSync) isDue(node int) bool {
 func (s *extraSync) beforeWrite(p *Process) {
 	if s.isDue(p.ID()) {
 		s.done |= course.Only(p.ID())
-		for _, f := range p.machine.disk {
-			f.synced = len(f.records)
-		}
-		if p.dir != "" {
+		p.machine.disk.WriteBack()
+		if p.Storage.dir != "" {
 			s.isRunning = true
 			posix.Sync()
 			s.isRunning = false

@@ -21,20 +21,20 @@ type passedStage struct {
 	add       func(wire.Record)
 }
 
-func (w *World) noteStage(a probe.Advance, p probe.Passage, node int) {
-	r := wire.Record{At: w.Waited(), Kind: wire.NodeAction, Name: wire.StagePassed, Machine: course.Name(node)}
+func (tl *timeline) noteStage(a probe.Advance, p probe.Passage, node int) {
+	r := wire.Record{At: tl.clocks.Now(), Kind: wire.NodeAction, Name: wire.StagePassed, Machine: course.Name(node)}
 	if isWork := p.Place >= 0 || p.Place == probe.PlaceAnswer; isWork { // no message causes the other events
-		r.After = w.history.cause
+		r.After = tl.history.cause
 	}
 	suspicion := probe.Run{}.Suspicions()[a.Suspicion]
-	w.history.stages = append(w.history.stages, passedStage{p, suspicion, a.Stage, r, narrate.Reserve()})
+	tl.history.stages = append(tl.history.stages, passedStage{p, suspicion, a.Stage, r, narrate.Reserve()})
 }
 
 // traceStages adds the records of the stages, at the end of the run.
-func (w *World) traceStages() {
-	for _, a := range narrate.Attempts(w.Sought) {
+func (tl *timeline) traceStages() {
+	for _, a := range narrate.Attempts(tl.options.Sought) {
 		next := 0 // an event of several nodes may pass a stage twice at one moment
-		for _, s := range w.history.stages {
+		for _, s := range tl.history.stages {
 			if next < len(a.Moments) && s.suspicion == a.Suspicion && s.stage == next && s.Moment == a.Moments[next] {
 				s.record.Text = a.Mark(next, &s.Passage)
 				s.add(s.record)

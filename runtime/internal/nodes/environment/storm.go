@@ -4,10 +4,9 @@ package environment
 
 import (
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/network"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -21,7 +20,7 @@ const (
 	// are stormFactor times as many or have reached mostInStorm.
 	stormRounds = 4
 	stormFactor = 4
-	mostInStorm = 60_000
+	mostInStorm = network.Capacity - 1
 
 	leastInStorm = 64 // messages in flight, in a run that has reached its limit of memory
 
@@ -42,122 +41,103 @@ type storm struct {
 func hasGrown(before, now int) bool { return now > before+before/8 }
 
 // noteOverflow ends a run in which a link has passed its limit.
-func (w *World) noteOverflow() {
-	s := &w.network.storm
+func (tr *transport) noteOverflow() {
+	s := &tr.storm
 	s.isBeyond = s.limit == mostInStorm
-	w.endWithoutVerdict(overflow)
+	tr.verdict.endWithoutVerdict(overflow)
 }
 
 // noteDelivery is called after each link has delivered its messages, of which there were so many before.
-func (w *World) noteDelivery(before int) {
-	n := &w.network
+func (tr *transport) noteDelivery(before int) {
+	n := tr.network
 	switch {
-	case w.mustStop(): // the delivery is incomplete
-	case hasGrown(before, n.links.InFlight()):
-		n.storm.rounds++
+	case tr.triggers.mustStop(): // the delivery is incomplete
+	case hasGrown(before, n.Links.InFlight()):
+		tr.storm.rounds++
 	default:
-		n.storm.rounds = 0
+		tr.storm.rounds = 0
 	}
 }
 
 // judgeOverflow goes on with a run that an overflow has ended, without faults and requests. It fails if the messages
 // keep multiplying, if they keep a link full, or if the nodes do not go quiet. Otherwise it has no verdict.
-func (w *World) judgeOverflow() {
-	if w.Tally.NoVerdict != overflow || w.mistake != nil || w.halted {
+func (r *recovery) judgeOverflow() {
+	if r.tally.NoVerdict != overflow || r.verdict.mistake != nil || r.verdict.halted {
 		return
 	}
-	n := &w.network
-	n.storm.limit = mostInStorm
-	w.over = false
-	w.watch.inCue = false
-	w.watch.stepsOver = true
-	w.heal(w.all())
-	atOverflow := n.links.InFlight()
-	w.awaitMultiplying(min(stormFactor*atOverflow, mostInStorm))
-	if !w.over {
-		w.awaitDraining()
+	n := r.network
+	r.transport.storm.limit = mostInStorm
+	r.verdict.over = false
+	r.triggers.inCue = false
+	r.triggers.stepsOver = true
+	r.stepper.heal(r.current.all())
+	atOverflow := n.Links.InFlight()
+	r.awaitMultiplying(min(stormFactor*atOverflow, mostInStorm))
+	if !r.verdict.over {
+		r.awaitDraining()
 	}
-	if !w.over {
-		w.awaitQuiet()
+	if !r.verdict.over {
+		r.awaitQuiet()
 	}
-	if n.storm.isBeyond && hasGrown(atOverflow, n.links.InFlight()) {
-		w.failStorm(fmt.Sprintf("they have grown from %d without faults and requests", atOverflow))
+	if r.transport.storm.isBeyond && hasGrown(atOverflow, n.Links.InFlight()) {
+		r.failStorm(fmt.Sprintf("they have grown from %d without faults and requests", atOverflow))
 	}
-	w.over = true
+	r.verdict.over = true
 }
 
 // awaitMultiplying delivers messages for as long as they multiply, until a target is in flight.
-func (w *World) awaitMultiplying(target int) {
-	n := &w.network
-	for multiplies := true; multiplies && !w.over && n.links.InFlight() < target; multiplies = n.storm.rounds > 0 {
-		before := n.links.InFlight()
-		w.deliver(w.all(), w.all(), true)
-		w.noteDelivery(before)
+func (r *recovery) awaitMultiplying(target int) {
+	n := r.network
+	for multiplies := true; multiplies && !r.verdict.over && n.Links.InFlight() < target; multiplies = r.transport.storm.rounds > 0 {
+		before := n.Links.InFlight()
+		r.transport.deliver(r.current.all(), r.current.all(), true)
+		r.transport.noteDelivery(before)
 	}
-	w.failIfMultiplying()
+	r.failIfMultiplying()
 }
 
-func (w *World) failIfMultiplying() {
-	if rounds := w.network.storm.rounds; rounds >= stormRounds {
-		w.failStorm(fmt.Sprintf("they have multiplied in %d deliveries in a row", rounds))
+func (r *recovery) failIfMultiplying() {
+	if rounds := r.transport.storm.rounds; rounds >= stormRounds {
+		r.failStorm(fmt.Sprintf("they have multiplied in %d deliveries in a row", rounds))
 	}
 }
 
 // awaitDraining lets time pass, and fails the run if a link stays full. Such a storm has only stopped growing because
 // something drops messages, as a full socket does.
-func (w *World) awaitDraining() {
-	w.beginRecovery()
-	w.beginPhase(w.all())
+func (r *recovery) awaitDraining() {
+	n := r.network
+	r.beginRecovery()
+	r.beginPhase(r.current.all())
 	full := 0 // deliveries in a row
-	for end := w.network.clock + drainTimeouts*w.spec.Timeout; !w.over && (full > 0 || w.network.clock < end); {
-		before := w.Tally.Messages
-		w.wait(deliveriesPerLook * w.Latency())
+	for end := r.clocks.Now() + drainTimeouts*r.current.spec.Timeout; !r.verdict.over && (full > 0 || r.clocks.Now() < end); {
+		before := r.tally.Messages
+		r.stepper.wait(deliveriesPerLook * r.current.latency())
 		probe.Step()
-		if arrived := w.Tally.Messages - before; arrived < maxWaiting || w.longestLink() < maxWaiting/2 {
+		if arrived := r.tally.Messages - before; arrived < maxWaiting || n.Links.Longest() < maxWaiting/2 {
 			full = 0
 		} else if full += deliveriesPerLook; full >= fullDeliveries {
-			w.failStorm(fmt.Sprintf("they have kept a link full for %d deliveries without faults and requests", full))
+			r.failStorm(fmt.Sprintf("they have kept a link full for %d deliveries without faults and requests", full))
 		}
 	}
-}
-
-// longestLink returns the most messages that wait on any link.
-func (w *World) longestLink() (most int) {
-	for from := range w.machines {
-		for to := range w.machines {
-			most = max(most, w.Waiting(from, to))
-		}
-	}
-	return most
 }
 
 // failStorm fails a run that has no failure yet, even if a limit has ended it.
-func (w *World) failStorm(evidence string) {
-	if w.violation != nil || w.violated != nil || w.mistake != nil {
+func (r *recovery) failStorm(evidence string) {
+	if r.verdict.violation != nil || r.verdict.violated != nil || r.verdict.mistake != nil {
 		return
 	}
 	kinds := map[string]int{}
-	for from := range w.machines {
-		for to := range w.machines {
-			for _, kind := range w.waitingKinds(from, to) {
+	for from := range r.processes.machines {
+		for to := range r.processes.machines {
+			for _, kind := range r.transport.waitingKinds(from, to) {
 				kinds[kind]++
 			}
 		}
 	}
 	var most string
 	if len(kinds) > 0 {
-		most = ", most of them " + commonest(kinds)
+		most = ", most of them " + check.Commonest(kinds)
 	}
-	w.over = false
-	w.failFatally(checkStorm, "", "a storm of messages: %s, and %d are in flight%s", evidence, w.network.links.InFlight(), most)
-}
-
-// commonest returns the name with the highest count.
-func commonest(counts map[string]int) string {
-	return slices.MaxFunc(slices.Collect(maps.Keys(counts)), func(a, b string) int {
-		if counts[a] == counts[b] {
-			return strings.Compare(b, a)
-		}
-		return counts[a] - counts[b]
-	})
+	r.verdict.over = false
+	r.verdict.failFatally(check.Storm, "", "a storm of messages: %s, and %d are in flight%s", evidence, r.network.Links.InFlight(), most)
 }

@@ -16,63 +16,58 @@ import (
 
 // This file says who waits for whom in nodes with goroutines. Package waits has the rules for a deadlock.
 
-// endsAtDeadlock reports whether a deadlock fails the run before its other checks do.
-func (w *World) endsAtDeadlock() bool {
-	return w.course == nil || !w.course.Expects.DefersDeadlock(w.pace)
-}
-
 // checkCycles fails the run if goroutines have just begun to wait for each other's locks.
-func (w *World) checkCycles() {
-	if !w.Scheduler.TakeCycle() || !w.endsAtDeadlock() {
+func (wd *watchdog) checkCycles() {
+	if !wd.scheduler.TakeCycle() || !wd.current.endsAtDeadlock() {
 		return
 	}
-	for id := range w.honest(w.all()).Each {
-		if e, now := w.Scheduler.Examine(id, w.machines[id].clock); e.KeepCycles() {
-			w.failDeadlocked(id, e, now, "in a cycle")
+	for id := range wd.current.honest(wd.current.all()).Each {
+		if e, now := wd.scheduler.Examine(id, wd.processes.machines[id].now()); e.KeepCycles() {
+			wd.failDeadlocked(id, e, now, "in a cycle")
 		}
 	}
 }
 
 // checkLocks fails the run if a goroutine has waited for half the time to recover for a lock that can never be released.
 // It reports whether there is such a wait that is still shorter.
-func (w *World) checkLocks() (isPending bool) {
-	if w.Scheduler == nil {
+func (wd *watchdog) checkLocks() (isPending bool) {
+	if wd.scheduler == nil {
 		return false
 	}
-	for id := range w.honest(w.recovery.present).Each {
-		if !w.Scheduler.WaitsForLock(id) {
+	for id := range wd.current.honest(wd.recovery.present).Each {
+		if !wd.scheduler.WaitsForLock(id) {
 			continue
 		}
-		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
+		e, now := wd.scheduler.Examine(id, wd.processes.machines[id].now())
 		e.KeepDeadlocked()
 		if len(e.Locks) == 0 {
 			continue
 		}
-		calm := min(now-e.Locks[0].Since, w.network.clock-w.recovery.healedAt)
-		if calm < w.spec.Recovery/2 {
+		calm := min(now-e.Locks[0].Since, wd.clocks.Now()-wd.recovery.healedAt)
+		if calm < wd.current.spec.Recovery/2 {
 			isPending = true
 		} else {
-			w.failDeadlocked(id, e, now, fmt.Sprintf("after %v without faults", calm.Round(time.Second)))
+			wd.failDeadlocked(id, e, now, fmt.Sprintf("after %v without faults", calm.Round(time.Second)))
 		}
 	}
 	return isPending
 }
 
 // awaitLocks is the last check of a run that has passed all others.
-func (w *World) awaitLocks() {
-	if w.checkLocks() {
-		w.wait(w.spec.Recovery / 2)
-		w.checkLocks()
+func (wd *watchdog) awaitLocks() {
+	if wd.checkLocks() {
+		wd.stepper.wait(wd.current.spec.Recovery / 2)
+		wd.checkLocks()
 	}
 }
 
-func (w *World) failDeadlocked(id int, e *waits.Examination, now time.Duration, how string) {
-	if w.over {
+func (wd *watchdog) failDeadlocked(id int, e *waits.Examination, now time.Duration, how string) {
+	if wd.verdict.over {
 		return
 	}
 	_, sentences := e.Chain(now, e.AtLocks()...).Lines(course.Name(id))
-	w.failFatally(wire.NodeDeadlockCheck, "in "+cmp.Or(e.Leaker(), e.Culprit()), "goroutines of %s wait for locks %s\n%s", course.Name(id), how, sentences)
-	w.Facts = wire.Facts{Stalled: true, Chained: true}
+	wd.verdict.failFatally(wire.NodeDeadlockCheck, "in "+cmp.Or(e.Leaker(), e.Culprit()), "goroutines of %s wait for locks %s\n%s", course.Name(id), how, sentences)
+	wd.verdict.Facts = wire.Facts{Stalled: true, Chained: true}
 }
 
 // A waiting is a place at which goroutines of some nodes wait.
@@ -83,9 +78,9 @@ type waiting struct {
 
 // waitings returns where the goroutines of the present nodes wait, except at locks. What is least like an idle node
 // comes first: a wait that no loop has for its work, and then a place that some node lacks.
-func (w *World) waitings() (all []waiting) {
-	for id := range w.honest(w.recovery.present).Each {
-		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
+func (wd *watchdog) waitings() (all []waiting) {
+	for id := range wd.current.honest(wd.recovery.present).Each {
+		e, now := wd.scheduler.Examine(id, wd.processes.machines[id].now())
 		for _, b := range e.Blocked(now) {
 			i := slices.IndexFunc(all, func(other waiting) bool { return b.SamePlace(other.Blocked) })
 			if i < 0 {
@@ -98,24 +93,24 @@ func (w *World) waitings() (all []waiting) {
 		}
 	}
 	rank := func(x waiting) int {
-		return slices.Index([]bool{!x.IsIdle, x.nodes != w.honest(w.recovery.present), true}, true)
+		return slices.Index([]bool{!x.IsIdle, x.nodes != wd.current.honest(wd.recovery.present), true}, true)
 	}
 	slices.SortStableFunc(all, func(a, b waiting) int { return cmp.Or(rank(a)-rank(b), len(b.Calls)-len(a.Calls)) })
 	return all
 }
 
 // traceWaits logs the blocked goroutines at the end of a stall, first those that wait for locks and their holders.
-func (w *World) traceWaits() {
+func (wd *watchdog) traceWaits() {
 	remark := func(pos, sentence string) {
 		pos, isLocked := strings.CutPrefix(pos, waits.LockMark)
-		w.record(wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: isLocked, Text: "(" + sentence + ")"})
+		wd.timeline.record(wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: isLocked, Text: "(" + sentence + ")"})
 	}
 	listed := map[string]int{} // goroutines, by position
-	for id := range w.honest(w.recovery.present).Each {
-		if !w.Scheduler.WaitsForLock(id) {
+	for id := range wd.current.honest(wd.recovery.present).Each {
+		if !wd.scheduler.WaitsForLock(id) {
 			continue
 		}
-		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
+		e, now := wd.scheduler.Examine(id, wd.processes.machines[id].now())
 		positions, sentences := e.Chain(now, e.AtLocks()...).Lines(course.Name(id))
 		for i, sentence := range strings.Split(sentences, "\n") {
 			pos := strings.Split(positions, "\n")[i]
@@ -123,7 +118,7 @@ func (w *World) traceWaits() {
 			remark(pos, sentence)
 		}
 	}
-	for _, x := range w.waitings() {
+	for _, x := range wd.waitings() {
 		if x.Goroutines <= listed[x.Calls[0].Pos] {
 			continue
 		}
@@ -132,7 +127,7 @@ func (w *World) traceWaits() {
 			who = fmt.Sprint(x.Goroutines, " goroutines wait")
 		}
 		sentence := fmt.Sprintf("on %v, %s %s for %s", x.nodes, who, x.Where(), x.Awaited)
-		if x.Longest >= w.spec.Timeout {
+		if x.Longest >= wd.current.spec.Timeout {
 			sentence += " (" + x.Longest.Round(time.Second).String() + " so far)"
 		}
 		remark(x.Calls[0].Pos, sentence)

@@ -5,8 +5,8 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
-	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -18,31 +18,13 @@ const checkViolated = "no node calls env.Violated"
 
 // subjects notes what the checks of a run have seen, beside the counts of its [Tally].
 type subjects struct {
-	hasAlways bool // c.Always has been asked about some node
-	hasSlot   bool // an answer had a slot other than 0
-	hasRead   bool // a read was answered
-	hasWrite  bool // a write was answered, or its value was read
-	hasTest   bool // a node has asked for env.T
+	hasTest bool // a node has asked for env.T
 
 	expectsFailure bool // the run is that of a scenario which does
 
 	// These are set at the end of the run.
 	isEnough         bool
 	awaitsAnnotation bool // the run is not conclusive only because it has not come to an annotated check
-}
-
-// UsesTest notes that a node has a testing.TB, which it may fail.
-func (p *Process) UsesTest() { p.machine.w.Tally.subjects.hasTest = true }
-
-// noteAccess notes an answer of Wrote or Read. A history is linearizable unless it has both a read and a write.
-func (t *Tally) noteAccess(reads, showsWrite bool) {
-	s := &t.subjects
-	s.hasRead = s.hasRead || reads
-	s.hasWrite = s.hasWrite || showsWrite
-	t.InUse = ordered.Add(t.InUse, checkLinear)
-	if s.hasRead && s.hasWrite {
-		t.noteCheck(checkLinear, "")
-	}
 }
 
 // Conclusive reports whether the checks of a run that has ended have had anything to judge.
@@ -54,19 +36,19 @@ func (t *Tally) AwaitsAnnotation() bool { return t.subjects.awaitsAnnotation }
 // weighSubjects is called at the end of a run.
 func (w *World) weighSubjects() {
 	t, s := &w.Tally, &w.Tally.subjects
-	if w.mistake != nil {
+	if w.Verdict.mistake != nil {
 		return
 	}
 	isComplete := t.NoVerdict == ""
-	hasApplied := slices.ContainsFunc(t.Occasions, func(o Occasion) bool { return o.Progress == Applied })
-	s.isEnough = w.hasJudgedResults() || isComplete && (t.Settled || s.hasAlways || hasApplied)
+	hasApplied := slices.ContainsFunc(t.evidence.Occasions, func(o check.Occasion) bool { return o.Nearness == check.Applied })
+	s.isEnough = w.hasJudgedResults() || isComplete && (t.Settled || t.evidence.HasAlways || hasApplied)
 	// The other checks hold for as long as nothing happens. So they show nothing if the nodes have failed to work.
-	lacksResults := w.Calls.ReportResults() && !t.hasResults()
+	lacksResults := w.Harness.Calls.ReportResults() && !t.hasResults()
 	if !isComplete || lacksResults {
 		return
 	}
 	if w.HasWorked() {
-		s.isEnough = w.noteSilentChecks() || s.isEnough || len(t.Occasions) > 0
+		s.isEnough = w.noteSilentChecks() || s.isEnough || len(t.evidence.Occasions) > 0
 	}
 	if !s.isEnough {
 		isDeclared, isEvaluated := annotatedChecks(w.HasWorked())
@@ -76,12 +58,12 @@ func (w *World) weighSubjects() {
 
 // hasJudgedResults reports whether a check has judged what the nodes have decided, answered or streamed.
 func (w *World) hasJudgedResults() bool {
-	t := &w.Tally
+	t, e := &w.Tally, &w.checks.Evidence
 	// A scenario may expect a panic or a deadlock. Whether the harness still has any other check is judged apart.
-	if len(w.spec.Answered) > 0 || t.subjects.expectsFailure {
+	if len(w.current.spec.Checks.Answered) > 0 || t.subjects.expectsFailure {
 		return t.hasResults()
 	}
-	return t.Decisions > 0 || t.Streamed > 0 || t.subjects.hasSlot || t.subjects.hasRead
+	return e.Decisions > 0 || e.Streamed > 0 || e.HasSlot || e.HasRead
 }
 
 // noteSilentChecks notes the checks of which a run hears only if they fail, and reports whether there is one.
@@ -90,13 +72,13 @@ func (w *World) noteSilentChecks() (found bool) {
 		name   string
 		isMade bool
 	}{
-		{checkViolated, w.Calls.Has("Violated")},
-		{checkMild, w.Calls.Has("GaveUp")},
-		{checkTest, w.Calls.Has("T") || w.Tally.subjects.hasTest},
+		{checkViolated, w.Harness.Calls.Has("Violated")},
+		{check.Mild, w.Harness.Calls.Has("GaveUp")},
+		{check.Test, w.Harness.Calls.Has("T") || w.Tally.subjects.hasTest},
 		{goroutines.RaceCheck, goroutines.HasWatched()},
 	} {
 		if c.isMade {
-			w.Tally.noteCheck(c.name, "")
+			w.checks.Evidence.NoteMade(c.name, "")
 			found = true
 		}
 	}
@@ -109,17 +91,17 @@ func annotatedChecks(hasWorked bool) (isDeclared, isEvaluated bool) {
 	items := probe.Items()
 	touched := probe.Run{}.Touched(probe.Bins, nil)
 	for i := range items {
-		check := &items[i]
-		if !probe.HasNever(check.Bins) {
+		own := &items[i]
+		if !probe.HasNever(own.Bins) {
 			continue
 		}
 		isDeclared = true
 		// The points of a covergroup are sampled together, and its crosses may have no bin for a sample.
 		isItsHit := func(t probe.Touch) bool {
 			item := &items[t.ID-probe.FirstItem]
-			return item == check || check.Group != "" && item.Group == check.Group && item.Package == check.Package
+			return item == own || own.Group != "" && item.Group == own.Group && item.Package == own.Package
 		}
-		if hasWorked && check.Kind == string(probe.VerbUnreachable) || slices.ContainsFunc(touched, isItsHit) {
+		if hasWorked && own.Kind == string(probe.VerbUnreachable) || slices.ContainsFunc(touched, isItsHit) {
 			return true, true
 		}
 	}
@@ -129,9 +111,9 @@ func annotatedChecks(hasWorked bool) (isDeclared, isEvaluated bool) {
 // adviseSubject says what a harness has to change if its checks have had nothing to judge. A search shows the
 // advice of its first run, which may have had no request. So the source counts too.
 func (w *World) adviseSubject() string {
-	onlyAnswers := w.Calls.Has("Answer") && !slices.ContainsFunc([]string{"Decide", "Agree", "Stream"}, w.Calls.Has)
+	onlyAnswers := w.Harness.Calls.Has("Answer") && !slices.ContainsFunc([]string{"Decide", "Agree", "Stream"}, w.Harness.Calls.Has)
 	switch t := &w.Tally; {
-	case t.subjects.hasWrite || w.Calls.Has("Wrote"):
+	case t.evidence.HasWrite || w.Harness.Calls.Has("Wrote"):
 		return "a history without a read is always linearizable: let the nodes call env.Read; if the harness does that, see in ijongo replay why no read is answered"
 	case t.hasResults() || onlyAnswers:
 		return "no answer had a slot above 0, so none could go back: pass the slot to env.Answer, or add c.Answers or another check; " +

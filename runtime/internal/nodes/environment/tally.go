@@ -4,43 +4,37 @@ package environment
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Tally says what one run has tested.
 type Tally struct {
-	Decisions int        // slots and keys that got a value
 	Ops       []OpTally  // for each of Spec.Ops
 	Settled   bool       // replicas have converged on a state that is not empty, or a final check has held
-	Compared  bool       // c.Converge has compared states that are not empty
 	Away      bool       // nodes have stayed away, and the remaining nodes have recovered without them
 	NoVerdict string     // why the recovery was not checked, or ""
 	Waived    string     // why the recovery demands only that calls return and nodes stop, or ""
 	Starting  course.Set // the nodes that were still in Start after the recovery
-	Streamed  int        // the bytes of streams that were compared
 	Idle      []int      // the indexes of the steps that have had no effect, in order
 	Came      []Arrival  // the triggers that have come, in order
 
-	Messages int               // messages that have arrived
-	ToTwins  int               // those among them that are the copies for twins
-	Tasks    int               // calls of a node: starts, messages, requests and timers
-	Events   int               // steps that have begun
-	Faults   [course.Verbs]int // faults that have had an effect, by verb
-	Checks   []string          // the checks that nodes have made through their Env, as keys of probe.ViolationKey
-	InUse    []string          // the checks for which nodes have called their Env, even if those had nothing to judge
-	Hash     uint64            // a hash of which node has done what, and when
+	Messages int                // messages that have arrived
+	Tasks    int                // calls of a node: starts, messages, requests and timers
+	Events   int                // steps that have begun
+	Faults   [nemesis.Verbs]int // faults that have had an effect, by verb
+	Hash     uint64             // a hash of which node has done what, and when
 
-	Occasions []Occasion
-	Among     *probe.Faults // counts Faults again, for the probes of changed blocks
+	Among *probe.Faults // counts Faults again, for the probes of changed blocks
 
 	chronicler *Chronicler // or nil
+	evidence   *check.Evidence
 
 	PowerCuts int // the crashes among Faults[course.Kill] that a scenario calls "powercut"
 
@@ -50,19 +44,25 @@ type Tally struct {
 	Shortened    bool          // a fault was ended early or left out; see series.go
 	Spared       bool          // a crash was left out; see machine.admitCrash
 
+	Liars LiarTally
+
+	IsWaivedByOp bool // env.Excuse was called during a call of an operation
+	WaivingOp    int  // that operation
+
+	RecoveryHasAsked bool // the recovery has called an operation
+
+	subjects subjects
+}
+
+// A LiarTally says what the faulty nodes of a run have done.
+type LiarTally struct {
 	// Each of these has the lie of a step once for each message.
 	Lies     []*scenario.Lie // on which it has acted
 	Accepted []*scenario.Lie // that an honest node has then accepted; only a guided run notes these
 	Refused  []*scenario.Lie // that c.Encode or c.Sign has refused or undone
 
-	IsWaivedByOp bool // env.Excuse was called during a call of an operation
-	WaivingOp    int  // that operation
-
 	Breakdowns int // panics and hangs of faulty nodes
-
-	RecoveryHasAsked bool // the recovery has called an operation
-
-	subjects subjects
+	ToTwins    int // the messages that have arrived as the copies for twins
 }
 
 // An Arrival is the visit for which a trigger has waited.
@@ -70,22 +70,6 @@ type Arrival struct {
 	Event, Node int           // the index of the trigger's step, and the node that has made the visit
 	At          time.Duration // the time on the network's clock
 }
-
-// An Occasion says whether a run has come to a check that applies only in some runs, such as those with a long fault.
-type Occasion struct {
-	Check, Op string // the operation is empty unless each has the check on its own
-	Progress  Progress
-}
-
-// A Progress is how near a run has come to such a check.
-type Progress uint8
-
-// The values of a Progress.
-const (
-	Declared Progress = iota
-	Watched           // its condition has been false, but not for long enough
-	Applied
-)
 
 // An OpTally counts the requests of an operation.
 type OpTally struct{ Called, Answered, Rejected int }
@@ -100,36 +84,31 @@ func (t *Tally) hasResults() bool {
 			return true
 		}
 	}
-	return t.Decisions > 0 || t.Streamed > 0
+	return t.evidence.Decisions > 0 || t.evidence.Streamed > 0
 }
 
 // currentStep returns the index of the latest step that has begun.
-func (w *World) currentStep() int { return w.Tally.Events - 1 }
+func (t *Tally) currentStep() int { return t.Events - 1 }
 
 // Waited returns the time on the network's clock: how long the steps and the recovery of the latest run have waited.
-func (w *World) Waited() time.Duration { return w.network.clock }
-
-// noteLasted notes the end of a fault that began at a time on the network's clock.
-func (w *World) noteLasted(since time.Duration) {
-	w.Tally.LongestFault = max(w.Tally.LongestFault, w.network.clock-since)
-}
+func (w *World) Waited() time.Duration { return w.clocks.Now() }
 
 // Unchecked returns the names of the checks that the latest run has left out. If the harness itself has waived them,
 // only one that is expected to fail counts.
 func (w *World) Unchecked(isExpected func(check string) bool) []string {
-	names := w.spec.AppendRecoveryChecks(nil)
-	if len(w.flows) > 0 {
-		names = append(names, checkStream)
+	names := w.current.spec.Checks.AppendRecoveryNames(nil)
+	if w.checks.History.HasStreams() {
+		names = append(names, check.Stream)
 	}
-	if len(w.flows) > 0 && !slices.Contains(w.Tally.Occasions, Occasion{Check: checkHungUp, Progress: Applied}) {
-		names = append(names, checkHungUp)
+	if w.checks.History.HasStreams() && !slices.Contains(w.checks.Evidence.Occasions, check.Occasion{Check: check.HangUp, Nearness: check.Applied}) {
+		names = append(names, check.HangUp)
 	}
 	switch {
 	case w.Tally.NoVerdict != "":
 		return names
 	case w.Tally.Waived != "":
-		return slices.DeleteFunc(append(names, checkMild), func(check string) bool {
-			return check == checkReturned || check == checkStopped || !isExpected(check)
+		return slices.DeleteFunc(append(names, check.Mild), func(name string) bool {
+			return name == check.Returns || name == check.Stops || !isExpected(name)
 		})
 	}
 	return nil
@@ -148,7 +127,7 @@ func (w *World) Unjudged() string {
 		return "the checks had nothing to judge (" + w.adviseSubject() + ")"
 	case w.Tally.NoVerdict != "":
 		return "the recovery was not checked, because " + w.Tally.NoVerdict + " (ijongo replay shows a run without faults)"
-	case w.spec.Durable && len(w.log.decisions) == 0:
+	case w.current.spec.Checks.Durable && w.checks.History.Log.Len() == 0:
 		return "c.Durable had nothing to judge (let the nodes call env.Decide)"
 	}
 	return ""
@@ -163,58 +142,28 @@ func (t *Tally) reset(ops int) {
 	t.chronicler.reset()
 	*t = Tally{
 		chronicler: t.chronicler,
+		evidence:   t.evidence,
 
-		Ops:    append(t.Ops[:0], make([]OpTally, ops)...),
-		Idle:   t.Idle[:0],
-		Came:   t.Came[:0],
-		Checks: t.Checks[:0],
-		InUse:  t.InUse[:0],
-		Hash:   1,
+		Ops:  append(t.Ops[:0], make([]OpTally, ops)...),
+		Idle: t.Idle[:0],
+		Came: t.Came[:0],
+		Hash: 1,
 
-		Occasions: t.Occasions[:0],
-		Among:     t.Among,
+		Among: t.Among,
 
-		Refused:  t.Refused[:0],
-		Lies:     t.Lies[:0],
-		Accepted: t.Accepted[:0],
-	}
-}
-
-// noteCheck adds a key to t.Checks unless it is there already. A key is "check" or "check, state". The loop compares
-// the parts separately, because joining them would allocate at every call.
-func (t *Tally) noteCheck(check, state string) {
-	t.chronicler.noteCheck(check, wire.Ongoing)
-	for _, key := range t.Checks {
-		rest, ok := strings.CutPrefix(key, check)
-		if ok && strings.TrimPrefix(rest, ", ") == state {
-			return
-		}
-	}
-	t.Checks = append(t.Checks, probe.ViolationKey(check, state))
-}
-
-// noteOccasion notes that the harness has a check, and keeps its furthest progress.
-func (t *Tally) noteOccasion(check, op string, p Progress) {
-	if p == Applied {
-		t.chronicler.noteCheck(check, wire.Occasional)
-	}
-	i := slices.IndexFunc(t.Occasions, func(o Occasion) bool { return o.Check == check && o.Op == op })
-	if i < 0 {
-		t.Occasions = append(t.Occasions, Occasion{check, op, p})
-	} else {
-		t.Occasions[i].Progress = max(t.Occasions[i].Progress, p)
+		Liars: LiarTally{Lies: t.Liars.Lies[:0], Accepted: t.Liars.Accepted[:0], Refused: t.Liars.Refused[:0]},
 	}
 }
 
 // noteTask counts a task, and adds it to the hash. The node, the sender and the kind take four bits each.
 func (t *Tally) noteTask(m *machine, kind taskKind, from int) {
 	t.Tasks++
-	t.Hash = hashing.Fold(t.Hash, uint64(m.clock)<<12|uint64(m.id)<<8|uint64(from)<<4|uint64(kind))
+	t.Hash = hashing.Fold(t.Hash, uint64(m.now())<<12|uint64(m.id)<<8|uint64(from)<<4|uint64(kind))
 }
 
 // noteLateEffect notes that an earlier step is no longer idle. For example, the call for which its crash has waited has
 // come.
-func (t *Tally) noteLateEffect(event int, verb course.Verb, crash course.Crash) {
+func (t *Tally) noteLateEffect(event int, verb nemesis.Verb, crash course.Crash) {
 	if t.unlistIdle(event) {
 		t.noteFault(verb, crash)
 	}
@@ -230,10 +179,13 @@ func (t *Tally) unlistIdle(event int) bool {
 }
 
 // noteFault counts a fault that has had an effect. The crash matters only for course.Kill.
-func (t *Tally) noteFault(verb course.Verb, crash course.Crash) {
+func (t *Tally) noteFault(verb nemesis.Verb, crash course.Crash) {
 	t.Faults[verb]++
 	t.Among.Count++
-	if verb == course.Kill && crash.Loses != course.LosesNothing {
+	if verb == nemesis.Kill && crash.Loses != course.LosesNothing {
 		t.PowerCuts++
 	}
 }
+
+// NeverBegan reports whether a check has failed in the latest run because nothing at all was decided or answered.
+func (t *Tally) NeverBegan(name string) bool { return needsDecision(name) && !t.hasResults() }

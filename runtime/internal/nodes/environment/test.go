@@ -7,14 +7,16 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A test is the state behind the testing.TB of a process. It ends when the recovery stops the node. A crash ends it
+// A Test is the state behind the testing.TB of a process. It ends when the recovery stops the node. A crash ends it
 // as os.Exit would, without its cleanups.
-type test struct {
+type Test struct {
+	p        *Process
 	cleanups []func()
 	context  context.Context // nil until the node asks for it
 	cancel   func()
@@ -22,21 +24,20 @@ type test struct {
 }
 
 // needsEnd reports whether the node would notice the end of the test.
-func (t *test) needsEnd() bool { return len(t.cleanups) > 0 || t.context != nil }
+func (t *Test) needsEnd() bool { return len(t.cleanups) > 0 || t.context != nil }
 
 // Cleanup adds a function that the end of the test calls.
-func (p *Process) Cleanup(f func()) {
-	if p.mayAct() {
-		p.test.cleanups = append(p.test.cleanups, goroutines.Later(f))
+func (t *Test) Cleanup(f func()) {
+	if t.p.mayAct() {
+		t.cleanups = append(t.cleanups, goroutines.Later(f))
 	}
 }
 
 // Context returns a context that ends with the test.
-func (p *Process) Context() context.Context {
-	t := &p.test
+func (t *Test) Context() context.Context {
 	if t.context == nil {
 		ctx, cancel := context.WithCancel(context.Background())
-		t.context, t.cancel = processContext{ctx, p}, goroutines.Later(cancel)
+		t.context, t.cancel = processContext{ctx, t.p}, goroutines.Later(cancel)
 		goroutines.Release(t)
 	}
 	goroutines.Acquire(t)
@@ -66,10 +67,9 @@ func (c processContext) Err() error {
 }
 
 // endTest cancels the context, and calls the cleanups, the latest first. They may add further ones.
-func (p *Process) endTest() {
-	t := &p.test
+func (t *Test) endTest() {
 	if t.needsEnd() {
-		p.Context() // a cleanup may be the first to ask for it
+		t.Context() // a cleanup may be the first to ask for it
 		t.cancel()
 	}
 	for len(t.cleanups) > 0 {
@@ -82,19 +82,19 @@ func (p *Process) endTest() {
 
 // FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion. Even a known
 // failure ends the run, because FailNow must not return.
-func (p *Process) FailTest(function, detail string) {
-	p.flushOutput()
-	if p.isJudged() {
-		p.machine.w.failFatally(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
-		p.tryHalt()
+func (t *Test) FailTest(function, detail string) {
+	t.flushOutput()
+	if t.p.isJudged() {
+		t.p.machine.w.Verdict.failFatally(check.Test, "in "+function, "on %s, %s", course.Name(t.p.ID()), detail)
+		t.p.tryHalt()
 	}
 }
 
 // Skip ends the run without a verdict.
-func (p *Process) Skip() {
-	if p.mayAct() {
-		p.machine.w.endWithoutVerdict("a node had skipped its test")
-		p.tryHalt()
+func (t *Test) Skip() {
+	if t.p.mayAct() {
+		t.p.machine.w.Verdict.endWithoutVerdict("a node had skipped its test")
+		t.p.tryHalt()
 	}
 }
 
@@ -103,40 +103,43 @@ var errLeft = errors.New("a check has ended the test of a node")
 
 // LeaveTest keeps FailNow and SkipNow from returning to a check or a faulty node. Like tryHalt, it does return to a
 // goroutine that holds a lock in a package variable.
-func (p *Process) LeaveTest() {
-	switch w := p.machine.w; {
-	case w.running == nil && w.over:
-		w.halted = true
+func (t *Test) LeaveTest() {
+	switch w := t.p.machine.w; {
+	case w.turn.running == nil && w.Verdict.over:
+		w.Verdict.halted = true
 		panic(errLeft)
-	case p.IsFaulty() && !w.over && p.mayHold():
-		p.machine.breakDown("fails its test")
+	case t.p.IsFaulty() && !w.Verdict.over && t.p.mayDelay():
+		t.p.machine.breakDown("fails its test")
 	}
 }
 
 // Print adds text to the node's log in the timeline. A line ends at a newline, or with the node's task.
-func (p *Process) Print(text string) {
-	if p.ended {
+func (t *Test) Print(text string) {
+	if t.p.ended {
 		return
 	}
-	lines := strings.Split(p.test.output+text, "\n")
+	lines := strings.Split(t.output+text, "\n")
 	last := len(lines) - 1
 	for _, line := range lines[:last] {
-		p.machine.record(wire.Printed, line)
+		t.p.machine.record(wire.Printed, line)
 	}
-	p.test.output = lines[last]
+	t.output = lines[last]
 }
 
 // Log adds an entry to that log.
-func (p *Process) Log(entry string) {
-	p.flushOutput()
-	if !p.ended {
-		p.machine.record(wire.Printed, entry)
+func (t *Test) Log(entry string) {
+	t.flushOutput()
+	if !t.p.ended {
+		t.p.machine.record(wire.Printed, entry)
 	}
 }
 
-func (p *Process) flushOutput() {
-	if line := p.test.output; line != "" {
-		p.test.output = ""
-		p.machine.record(wire.Printed, line)
+func (t *Test) flushOutput() {
+	if line := t.output; line != "" {
+		t.output = ""
+		t.p.machine.record(wire.Printed, line)
 	}
 }
+
+// UsesTest notes that a node has a testing.TB, which it may fail.
+func (t *Test) UsesTest() { t.p.machine.w.Tally.subjects.hasTest = true }

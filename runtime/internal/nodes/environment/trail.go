@@ -8,7 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/disk"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -17,6 +21,22 @@ import (
 
 // A Trail is what the run of an experiment records: its points, and what the nodes have done at all.
 type Trail struct {
+	tracks
+
+	clocks    *clock.Clocks
+	current   *current
+	messages  *messages
+	options   *Options
+	processes *Processes
+	recovery  *recovery
+	scheduler *goroutines.Scheduler
+	tally     *Tally
+	timeline  *timeline
+	verdict   *Verdict
+	watchdog  *watchdog
+}
+
+type tracks struct {
 	on      bool                 // the calls of nodes are counted
 	numbers [course.MaxNodes]int // of the latest point of each node
 	points  []wire.Point
@@ -47,8 +67,9 @@ const (
 	mostPoints = 1 << 14
 )
 
-func (t *Trail) reset(x *wire.Experiment) {
-	*t = Trail{on: x.Trail || x.Point != 0 || x.SyncAfter != 0, sync: extraSync{after: x.SyncAfter}}
+func (t *Trail) reset() {
+	x := &t.options.Experiment
+	t.tracks = tracks{on: x.Trail || x.Point != 0 || x.SyncAfter != 0, sync: extraSync{after: x.SyncAfter}}
 	if x.Trail {
 		t.byCalls = map[[stackDepth]uintptr]int{}
 	}
@@ -75,11 +96,11 @@ func wireFrames(calls []crash.Frame) []wire.Frame {
 }
 
 // addPoint records a point of a node, if the experiment asks for that.
-func (w *World) addPoint(node int, point wire.Point) {
-	if w.Experiment.Trail && len(w.Trail.points) < mostPoints {
-		point.At = w.Waited()
+func (t *Trail) addPoint(node int, point wire.Point) {
+	if t.options.Experiment.Trail && len(t.points) < mostPoints {
+		point.At = t.clocks.Now()
 		point.Machine = course.Name(node)
-		w.Trail.points = append(w.Trail.points, point)
+		t.points = append(t.points, point)
 	}
 }
 
@@ -94,21 +115,21 @@ func (p *Process) passPoint(call course.Call, object any) {
 	}
 	w.Trail.numbers[p.ID()]++
 	point := wire.Point{Kind: call.String(), Number: w.Trail.numbers[p.ID()]}
-	if w.Experiment.Trail {
+	if w.Options.Experiment.Trail {
 		point.Stack = w.Trail.callers()
-		w.history.taken.stack = point.Stack
-		if f, isFile := object.(*File); isFile {
-			point.Name = f.name
+		w.timeline.history.taken.stack = point.Stack
+		if f, isFile := object.(*disk.File); isFile {
+			point.Name = f.Name
 			point.OfName = w.Trail.ofName[point.Stack-1]
 		} else {
-			point.Name = w.nameOf(object)
+			point.Name = w.messages.nameOf(object)
 		}
-		w.addPoint(p.ID(), point)
+		w.Trail.addPoint(p.ID(), point)
 	}
-	if point.Number != w.Experiment.Point || course.Name(p.ID()) != w.Experiment.Machine {
+	if point.Number != w.Options.Experiment.Point || course.Name(p.ID()) != w.Options.Experiment.Machine {
 		return
 	}
-	w.Trail.crashIsDue = w.Experiment.AfterWork
+	w.Trail.crashIsDue = w.Options.Experiment.AfterWork
 	if !w.Trail.crashIsDue {
 		p.machine.crashAtPoint()
 	}
@@ -131,37 +152,36 @@ func changesName(f crash.Frame) bool {
 // noteActed records that the action at an index of the course acts on a machine. If the caller is a goroutine of the
 // node, the point has its stack.
 func (m *machine) noteActed(event int) {
-	if w := m.w; w.Experiment.Trail {
-		point := wire.Point{Kind: wire.PointActed, Step: w.stepOf(event)}
-		if w.running != nil {
+	if w := m.w; w.Options.Experiment.Trail {
+		point := wire.Point{Kind: wire.PointActed, Step: w.Options.stepOf(event)}
+		if w.turn.running != nil {
 			point.Stack = w.Trail.callers()
 		}
-		w.addPoint(m.id, point)
+		w.Trail.addPoint(m.id, point)
 	}
 }
 
 // noteDisturbed records that the action at an index of the course meets the message that was just sent or taken.
-func (w *World) noteDisturbed(event int, verb course.Verb, from, to int, message any) {
-	if w.Experiment.Trail {
-		w.addPoint(from, wire.Point{
-			Kind: verb.Word(), Step: w.stepOf(event), To: course.Name(to), Name: w.nameOf(message), Data: w.describe(message),
-			Stack: w.history.taken.stack,
+func (t *Trail) noteDisturbed(event int, verb nemesis.Verb, from, to int, message any) {
+	if t.options.Experiment.Trail {
+		t.addPoint(from, wire.Point{
+			Kind: verb.Word(), Step: t.options.stepOf(event), To: course.Name(to), Name: t.messages.nameOf(message), Data: t.messages.describe(message),
+			Stack: t.timeline.history.taken.stack,
 		})
 	}
 }
 
 // notePreempted records the first preemption in each function.
-func (w *World) notePreempted(node int, at *Place) {
-	if w.Experiment.Trail && !slices.Contains(w.Trail.preempted, at.function) {
-		w.Trail.preempted = append(w.Trail.preempted, at.function)
-		w.addPoint(node, wire.Point{Kind: wire.PointPreempted, Name: at.function})
+func (t *Trail) notePreempted(node int, at *Place) {
+	if t.options.Experiment.Trail && !slices.Contains(t.preempted, at.function) {
+		t.preempted = append(t.preempted, at.function)
+		t.addPoint(node, wire.Point{Kind: wire.PointPreempted, Name: at.function})
 	}
 }
 
 // noteDeed records that a node does something now.
-func (w *World) noteDeed(node int, d wire.Deed) {
-	t := &w.Trail
-	now := wire.Instant{Task: w.Tally.Tasks, At: w.Waited(), Machine: course.Name(node)}
+func (t *Trail) noteDeed(node int, d wire.Deed) {
+	now := wire.Instant{Task: t.tally.Tasks, At: t.clocks.Now(), Machine: course.Name(node)}
 	key := deedKey{d.Edge, d.Name}
 	i, isKnown := t.byDeed[key]
 	if !isKnown {
@@ -175,9 +195,9 @@ func (w *World) noteDeed(node int, d wire.Deed) {
 }
 
 // noteEdges records the edges that a node has taken in its latest task.
-func (w *World) noteEdges(node int) {
+func (t *Trail) noteEdges(node int) {
 	const chunk = 64 // most tasks leave most counters alone
-	before := w.Trail.counters
+	before := t.counters
 	for start := 0; start < len(before); start += chunk {
 		now := probe.Counters()[start:min(start+chunk, len(before))]
 		if bytes.Equal(now, before[start:start+len(now)]) {
@@ -186,45 +206,57 @@ func (w *World) noteEdges(node int) {
 		for i, count := range now {
 			if before[start+i] != count {
 				before[start+i] = count
-				w.noteDeed(node, wire.Deed{Kind: wire.DeedEdge, Edge: start + i})
+				t.noteDeed(node, wire.Deed{Kind: wire.DeedEdge, Edge: start + i})
 			}
 		}
 	}
 }
 
-func (w *World) noteArrival(node int, message any) {
-	if w.recovery.arrivedAt != nil {
-		w.recovery.arrivedAt[w.kinds.of(message)] = w.network.clock
+func (t *Trail) noteArrival(node int, message any) {
+	if t.recovery.arrivedAt != nil {
+		t.recovery.arrivedAt[t.messages.kinds.of(message)] = t.clocks.Now()
 	}
-	if w.Experiment.Sites {
-		w.noteDeed(node, wire.Deed{Kind: wire.DeedArrival, Name: w.nameOf(message)})
+	if t.options.Experiment.Sites {
+		t.noteDeed(node, wire.Deed{Kind: wire.DeedArrival, Name: t.messages.nameOf(message)})
 	}
 }
 
 // noteWaitings records where goroutines wait at the end of the recovery.
-func (w *World) noteWaitings() {
-	if !w.Experiment.Sites || w.Scheduler == nil || w.halted {
+func (t *Trail) noteWaitings() {
+	if !t.options.Experiment.Sites || t.scheduler == nil || t.verdict.halted {
 		return
 	}
-	for _, x := range w.waitings() {
+	for _, x := range t.watchdog.waitings() {
 		d := wire.Deed{Kind: wire.DeedWait, Stack: wireFrames(x.Calls)}
 		for _, f := range x.Calls {
 			d.Name += f.Pos + " "
 		}
-		w.noteDeed(x.nodes.First(), d)
+		t.noteDeed(x.nodes.First(), d)
 	}
 }
 
 // noteWaiters records where the goroutines of some nodes wait now. Those of a node that has stopped are leaked.
-func (w *World) noteWaiters(nodes course.Set, hasStopped bool) {
-	if !w.Experiment.Sites || w.Scheduler == nil || w.halted {
+func (t *Trail) noteWaiters(nodes course.Set, hasStopped bool) {
+	if !t.options.Experiment.Sites || t.scheduler == nil || t.verdict.halted {
 		return
 	}
-	w.Trail.waiters = nil
+	t.waiters = nil
 	for id := range nodes.Each {
-		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
+		e, now := t.scheduler.Examine(id, t.processes.machines[id].now())
 		for _, b := range e.Blocked(now) {
-			w.Trail.waiters = append(w.Trail.waiters, wire.Waiter{Stack: wireFrames(b.Calls), IsStuck: b.Longest >= w.spec.Recovery/2, IsLeaked: hasStopped})
+			t.waiters = append(t.waiters, wire.Waiter{Stack: wireFrames(b.Calls), IsStuck: b.Longest >= t.current.spec.Recovery/2, IsLeaked: hasStopped})
 		}
 	}
+}
+
+// Report adds to p what the experiment has asked of the latest run.
+func (w *World) Report(p *wire.Played) {
+	if w.recovery.begun {
+		p.Recovering = w.Waited() - w.recovery.firstBeganAt
+	}
+	p.EndsWithRequests = w.Trail.endsWithRequests
+	p.Trail = w.Trail.points
+	p.Stacks = w.Trail.stacks
+	p.Deeds = w.Trail.deeds
+	p.Waiters = w.Trail.waiters
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/clock"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -20,20 +22,20 @@ type trouble struct {
 }
 
 // addTrouble begins the fault of a step, unless its trigger has done so. It reports whether a call has met the fault.
-func (w *World) addTrouble(s course.Step, event int) (felt bool) {
-	for i := range w.troubles {
-		if w.troubles[i].event == event {
-			return w.troubles[i].felt
+func (fs *faults) addTrouble(s course.Step, event int) (felt bool) {
+	for i := range fs.troubles {
+		if fs.troubles[i].event == event {
+			return fs.troubles[i].felt
 		}
 	}
-	w.troubles = append(w.troubles, trouble{Step: s, event: event})
+	fs.troubles = append(fs.troubles, trouble{Step: s, event: event})
 	return false
 }
 
 // trouble returns a fault of the machine with a verb and a callback, which is "" for a disk, or nil.
-func (m *machine) trouble(verb course.Verb, callback string) *trouble {
-	for i := range m.w.troubles {
-		if t := &m.w.troubles[i]; t.Verb == verb && t.Callback == callback && t.Nodes.Has(m.id) {
+func (m *machine) trouble(verb nemesis.Verb, callback string) *trouble {
+	for i := range m.w.faults.troubles {
+		if t := &m.w.faults.troubles[i]; t.Verb == verb && t.Callback == callback && t.Nodes.Has(m.id) {
 			return t
 		}
 	}
@@ -41,7 +43,7 @@ func (m *machine) trouble(verb course.Verb, callback string) *trouble {
 }
 
 // suffers is like trouble, for a call that meets the fault.
-func (m *machine) suffers(verb course.Verb, callback string) *trouble {
+func (m *machine) suffers(verb nemesis.Verb, callback string) *trouble {
 	t := m.trouble(verb, callback)
 	if t != nil && !t.felt {
 		t.felt = true
@@ -52,26 +54,26 @@ func (m *machine) suffers(verb course.Verb, callback string) *trouble {
 }
 
 // expire ends the trouble or the lie of a step, if it is in force.
-func (w *World) expire(event int) {
-	if l := w.lieOf(event); l != nil {
+func (fs *faults) expire(event int) {
+	if l := fs.liars.lieOf(event); l != nil {
 		clear(l.receivers[:])
-		w.traceExpiry(w.course.Steps[event])
+		fs.timeline.traceExpiry(fs.current.course.Steps[event])
 	}
-	i := slices.IndexFunc(w.troubles, func(t trouble) bool { return t.event == event })
+	i := slices.IndexFunc(fs.troubles, func(t trouble) bool { return t.event == event })
 	if i < 0 {
 		return
 	}
-	ended := w.troubles[i].Step
-	w.troubles = slices.Delete(w.troubles, i, i+1)
-	w.traceExpiry(ended)
-	w.onNodes(ended.Nodes, func(m *machine) bool {
-		return m.endHolds(func(h *hold) bool { return h.callback != "" && m.trouble(course.Stall, h.callback) == nil })
+	ended := fs.troubles[i].Step
+	fs.troubles = slices.Delete(fs.troubles, i, i+1)
+	fs.timeline.traceExpiry(ended)
+	fs.processes.onNodes(ended.Nodes, func(m *machine) bool {
+		return m.endDelaysIf(func(h *delay) bool { return h.callback != "" && m.trouble(nemesis.Stall, h.callback) == nil })
 	})
 }
 
 // diskDelay returns by how much a fault delays a sync.
 func (m *machine) diskDelay() time.Duration {
-	if t := m.suffers(course.SlowDisk, ""); t != nil {
+	if t := m.suffers(nemesis.SlowDisk, ""); t != nil {
 		return t.By
 	}
 	return 0
@@ -86,16 +88,16 @@ func (p *Process) enter(callback string, mayWait, mayFail bool) bool {
 		return false
 	}
 	w := p.machine.w
-	at := w.callbacks[callback]
+	at := w.Places.callbacks[callback]
 	if at == nil {
-		if callback == "" || strings.Contains(callback, "\n") || len(w.callbacks) == maxCallbacks {
+		if callback == "" || strings.Contains(callback, "\n") || len(w.Places.callbacks) == maxCallbacks {
 			p.Refuse("callback %q (give each callback a constant name of one line; there can be %d)", callback, maxCallbacks)
 			return false
 		}
-		at = w.addPlace(course.CallbackPrefix+callback, course.CallbackPrefix+callback)
+		at = w.Places.addPlace(course.CallbackPrefix+callback, course.CallbackPrefix+callback)
 		at.Callback = callback
-		w.callbacks[callback] = at
-		w.Callbacks = append(w.Callbacks, at)
+		w.Places.callbacks[callback] = at
+		w.Places.Callbacks = append(w.Places.Callbacks, at)
 	}
 	at.MayWait = at.MayWait || mayWait
 	at.MayFail = at.MayFail || mayFail
@@ -106,7 +108,7 @@ func (p *Process) enter(callback string, mayWait, mayFail bool) bool {
 
 // Stalled reports whether a step stalls a callback.
 func (p *Process) Stalled(callback string) bool {
-	return p.enter(callback, false, false) && p.machine.suffers(course.Stall, callback) != nil
+	return p.enter(callback, false, false) && p.machine.suffers(nemesis.Stall, callback) != nil
 }
 
 // MayStall waits while a step stalls a callback.
@@ -122,7 +124,7 @@ func (p *Process) MayFail(callback string) error {
 		return nil
 	}
 	p.awaitStall(callback)
-	if p.machine.suffers(course.Fail, callback) == nil {
+	if p.machine.suffers(nemesis.Fail, callback) == nil {
 		return nil
 	}
 	p.machine.traceName("gets an error from ", callback)
@@ -131,27 +133,8 @@ func (p *Process) MayFail(callback string) error {
 
 func (p *Process) awaitStall(callback string) {
 	m := p.machine
-	if p.mayHold() && m.suffers(course.Stall, callback) != nil {
+	if p.mayDelay() && m.suffers(nemesis.Stall, callback) != nil {
 		m.traceName("stalls in ", callback)
-		p.hold(hold{due: never, callback: callback})
+		p.wait(delay{due: clock.Never, callback: callback})
 	}
-}
-
-// Suits reports whether the nodes have anything on which a search could use a verb, as far as their runs have shown.
-func (w *World) Suits(verb course.Verb) bool {
-	switch verb {
-	case course.Delay:
-		return w.spec.Goroutines && w.pace.TakesTime()
-	case course.SlowDisk:
-		return w.spec.Goroutines && w.pace.TakesTime() && (w.HasDirs || len(w.Files) > 0)
-	case course.FailDisk:
-		return w.HasDirs
-	case course.Reset:
-		return w.HasConns
-	case course.Stall:
-		return len(w.Callbacks) > 0
-	case course.Fail:
-		return slices.ContainsFunc(w.Callbacks, func(at *Place) bool { return at.MayFail })
-	}
-	return !verb.IsLie() || w.spec.HasLiars
 }

@@ -5,6 +5,7 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -27,8 +28,8 @@ func (w *World) HasGivenUp() bool { return w.Tally.Waived == wire.GaveUp }
 // Taken returns how many calls of an operation have returned without a response, as those do that need none. A call on
 // a node that has crashed since does not count, because that node might still have rejected it.
 func (w *World) Taken(op int) (n int) {
-	for i := range w.clients.requests {
-		if r := &w.clients.requests[i]; r.op == op && r.outcome == pending && r.server == nil && !r.callee.ended {
+	for _, r := range w.checks.History.Requests {
+		if r.Op == op && r.Response == 0 && r.HasReturned && !r.Callee.HasEnded() {
 			n++
 		}
 	}
@@ -36,13 +37,13 @@ func (w *World) Taken(op int) (n int) {
 }
 
 // HadSubject reports whether the run has given a declared check something to judge.
-func (w *World) HadSubject(check string) bool {
-	switch check {
-	case checkDurable, checkInOrder, checkProposed:
-		return len(w.log.decisions) > 0
-	case checkConverged:
-		return w.Tally.Compared
+func (w *World) HadSubject(name string) bool {
+	switch name {
+	case check.Durable, check.InOrder, check.OnlyProposed:
+		return w.checks.History.Log.Len() > 0
+	case check.Converged:
+		return w.checks.Evidence.Compared
 	}
-	isAlways := slices.ContainsFunc(w.spec.Always, func(c Check) bool { return c.Name == check })
-	return !isAlways || w.Tally.subjects.hasAlways
+	isAlways := slices.ContainsFunc(w.current.spec.Checks.Always, func(c check.Condition) bool { return c.Name == name })
+	return !isAlways || w.checks.Evidence.HasAlways
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -90,13 +91,13 @@ func (d *director) request(stage *probe.Stage) {
 	ops := d.world.Spec().Ops
 	var fit []int
 	for op := range ops {
-		if stage.MayBeOf(ops[op].Name) && d.world.Callees(op) != 0 {
+		if stage.MayBeOf(ops[op].Name) && d.world.Processes.Callees(op) != 0 {
 			fit = append(fit, op)
 		}
 	}
 	if len(fit) > 0 {
 		op := fit[d.rng.Intn(len(fit))]
-		d.add(course.Step{Verb: course.Do, Nodes: d.nodeFor(stage, d.world.Callees(op)), Op: op, Args: d.rng.Intn(ops[op].Combinations())})
+		d.add(course.Step{Verb: nemesis.Do, Nodes: d.nodeFor(stage, d.world.Processes.Callees(op)), Op: op, Args: d.rng.Intn(ops[op].Combinations())})
 	}
 }
 

@@ -5,6 +5,7 @@ package retrial
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -50,7 +51,7 @@ func (r *Run) outlast(until *time.Duration) func() bool {
 			return true
 		}
 		const fewInFlight = 50 // with more, a long pause might let the links overflow
-		if pause = min(max(2*pause, r.timeout()), course.Patience*r.timeout()); r.world.InFlight() > fewInFlight {
+		if pause = min(max(2*pause, r.timeout()), course.Patience*r.timeout()); r.world.Network.InFlight() > fewInFlight {
 			pause = r.timeout()
 		}
 		r.wait(min(left, pause))
@@ -76,7 +77,7 @@ func (r *Run) briefFault(kind string) []func() bool {
 		r.call()
 		r.call()
 		if !r.world.Spec().FaultsBounded { // there this would use up the time for faults
-			r.add(course.Step{Verb: course.Advance, Nodes: r.all(), Time: r.timeout()})
+			r.add(course.Step{Verb: nemesis.Advance, Nodes: r.all(), Time: r.timeout()})
 		}
 		return false
 	}
@@ -92,14 +93,14 @@ func (r *Run) briefFault(kind string) []func() bool {
 }
 
 // messagesFor says how many messages have to wait on a link for a kind of fault.
-var messagesFor = map[string]int{course.Lose.Word(): 1, course.Duplicate.Word(): 1, course.Reorder.Word(): 2}
+var messagesFor = map[string]int{nemesis.Lose.Word(): 1, nemesis.Duplicate.Word(): 1, nemesis.Reorder.Word(): 2}
 
 // fullestLink returns the link between two nodes on which most messages wait.
 func (r *Run) fullestLink() (from, to course.Set, waiting int) {
 	waiting = -1
 	for a := range r.all().Each {
 		for b := range (r.all() &^ course.Only(a)).Each {
-			if n := r.world.Waiting(a, b); n > waiting {
+			if n := r.world.Network.Waiting(a, b); n > waiting {
 				from, to, waiting = course.Only(a), course.Only(b), n
 			}
 		}
@@ -113,49 +114,51 @@ func (r *Run) fault(kind string, victim course.Set, lasts time.Duration) (s cour
 	s = course.Step{Verb: verbOf(kind), Nodes: victim}
 	lasting := func() { s.Ends, s.For = true, lasts }
 	switch s.Verb {
-	case course.Kill:
-		if crashed := r.world.Crashed(); crashed != 0 && spec.Tolerated > 0 {
+	case nemesis.Kill:
+		if crashed := r.world.Processes.Crashed(); crashed != 0 && spec.Tolerated > 0 {
 			s.Nodes = r.oneOf(crashed)
 		}
 		if kind != scenario.PowerCut.String() {
 			s.Crash.Loses = course.LosesNothing
 		}
 		lasting()
-	case course.Pause, course.FailDisk:
-		lasting()
-	case course.SlowDisk:
+	case nemesis.SlowDisk:
 		s.By = lasts
 		lasting()
-	case course.Partition:
+	case nemesis.Partition:
 		s.To = r.all() &^ victim
 		lasting()
-	case course.Reset:
+	case nemesis.Reset:
 		s.To = r.all() &^ victim
-	case course.Lose, course.Duplicate, course.Reorder:
+	case nemesis.Lose, nemesis.Duplicate, nemesis.Reorder:
 		s.Nodes, s.To, _ = r.fullestLink()
-	case course.Advance:
+	case nemesis.Advance:
 		s.Time = lasts
-	case course.Stall, course.Fail:
-		suited := ordered.Filter(r.world.Callbacks, func(at *environment.Place) bool { return at.MayFail || s.Verb == course.Stall })
+	case nemesis.Stall, nemesis.Fail:
+		suited := ordered.Filter(r.world.Places.Callbacks, func(at *environment.Place) bool { return at.MayFail || s.Verb == nemesis.Stall })
 		if len(suited) == 0 {
 			return s, false
 		}
 		s.Callback = suited[r.rng.Intn(len(suited))].Callback
 		lasting()
+	default:
+		if s.Verb == nemesis.Pause || s.Verb.Is(nemesis.Trouble) {
+			lasting()
+		}
 	}
-	needsPeer := s.Verb == course.Partition || s.Verb == course.Reset || messagesFor[kind] > 0
+	needsPeer := s.Verb == nemesis.Partition || s.Verb == nemesis.Reset || messagesFor[kind] > 0
 	return s, spec.Faults&s.Needs(spec.Nodes) != 0 && r.world.Suits(s.Verb) && (s.To != 0 || !needsPeer)
 }
 
 // verbOf returns the verb of a kind of fault.
-func verbOf(kind string) course.Verb {
+func verbOf(kind string) nemesis.Verb {
 	if kind == scenario.PowerCut.String() {
-		return course.Kill
+		return nemesis.Kill
 	}
-	for verb := range course.Verbs {
+	for verb := range nemesis.Verbs {
 		if isFault := (course.Step{Verb: verb}).Needs(1) != 0; isFault && verb.Word() == kind {
 			return verb
 		}
 	}
-	return course.Nothing
+	return nemesis.Nothing
 }

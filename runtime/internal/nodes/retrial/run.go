@@ -6,11 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
@@ -39,7 +40,7 @@ func New(w *environment.World, rng *mutate.RNG, base course.Course, order trial.
 	if order.Direct != "" {
 		return r.beDirect()
 	}
-	r.hasTriggers = slices.ContainsFunc(base.Steps, func(s course.Step) bool { return s.Verb == course.When })
+	r.hasTriggers = slices.ContainsFunc(base.Steps, func(s course.Step) bool { return s.Verb == nemesis.When })
 	r.hasPlaces = slices.ContainsFunc(base.Steps, func(s course.Step) bool { return s.Trigger.InCode })
 	steps := slices.Clone(base.Steps)
 	cut := lengthOfPrefix(steps, order.At.Step)
@@ -77,7 +78,7 @@ func lengthOfPrefix(steps []course.Step, during int) int {
 	switch n := during + 1; {
 	case during < 0 || during >= len(steps):
 		return min(max(n, 0), len(steps))
-	case steps[during].Verb == course.Wait:
+	case steps[during].Verb == nemesis.Wait:
 		return during
 	case n < len(steps) && steps[n].AtVisit: // it belongs to its trigger
 		return n + 1
@@ -87,7 +88,7 @@ func lengthOfPrefix(steps []course.Step, during int) int {
 }
 
 // Play makes the run. The error is a mistake of the harness.
-func (r *Run) Play() (*sim.Violation, error) { return r.world.Lead(&r.Course, r) }
+func (r *Run) Play() (*run.Failure, error) { return r.world.Lead(&r.Course, r) }
 
 // Next appends the steps of the next part.
 func (r *Run) Next() {
@@ -130,16 +131,16 @@ func (r *Run) goOn() bool {
 		r.wait(time.Millisecond) // the world looks for the next trigger at the end of a cue
 		r.add(r.rest...)
 	}
-	r.add(course.Step{Verb: course.Heal}) // or else the recovery would wait for the faults to end
+	r.add(course.Step{Verb: nemesis.Heal}) // or else the recovery would wait for the faults to end
 	return true
 }
 
 func (r *Run) add(steps ...course.Step) { r.Course.Steps = append(r.Course.Steps, steps...) }
 
-func (r *Run) wait(d time.Duration) { r.add(course.Step{Verb: course.Wait, Time: roundUp(d)}) }
+func (r *Run) wait(d time.Duration) { r.add(course.Step{Verb: nemesis.Wait, Time: roundUp(d)}) }
 
 func (r *Run) endFaults() {
-	r.add(course.Step{Verb: course.Heal}, course.Step{Verb: course.Start, Nodes: r.all()})
+	r.add(course.Step{Verb: nemesis.Heal}, course.Step{Verb: nemesis.Start, Nodes: r.all()})
 }
 
 // call calls a random operation. One that has a limit may end the session, and is left to the base.
@@ -149,7 +150,7 @@ func (r *Run) call() {
 		return
 	}
 	if op := r.rng.Intn(len(ops)); ops[op].Most == 0 {
-		r.add(course.Step{Verb: course.Do, Nodes: r.oneOf(r.world.Callees(op)), Op: op, Args: r.rng.Intn(ops[op].Combinations())})
+		r.add(course.Step{Verb: nemesis.Do, Nodes: r.oneOf(r.world.Processes.Callees(op)), Op: op, Args: r.rng.Intn(ops[op].Combinations())})
 	}
 }
 

@@ -5,10 +5,12 @@ package runner
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -17,14 +19,14 @@ import (
 // This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
 
 // countRun adds the latest run to the account. The violation is nil if no check has failed.
-func (r *Runner) countRun(v *sim.Violation) {
+func (r *Runner) countRun(v *run.Failure) {
 	if r.account.Nodes == nil {
-		r.account.Nodes = newNodesAccount(r.world.Ops)
+		r.account.Nodes = newNodesAccount(r.world.Harness.Ops)
 	}
 	sum := r.account.Nodes
 	tally := &r.world.Tally
-	sum.Decisions += uint64(tally.Decisions)
-	sum.Messages += uint64(tally.Messages - tally.ToTwins)
+	sum.Decisions += uint64(r.world.Evidence().Decisions)
+	sum.Messages += uint64(tally.Messages - tally.Liars.ToTwins)
 	if tally.Away {
 		sum.Away++
 	}
@@ -37,10 +39,10 @@ func (r *Runner) countRun(v *sim.Violation) {
 	if tally.Full {
 		sum.Full++
 	}
-	if r.world.AsksMild && r.world.WasMild() {
+	if r.world.Learned.AsksMild && r.world.WasMild() {
 		sum.Mild++
 	}
-	sum.Streamed += uint64(tally.Streamed)
+	sum.Streamed += uint64(r.world.Evidence().Streamed)
 	if tally.Spared {
 		sum.Spared++
 	}
@@ -81,7 +83,7 @@ func (r *Runner) countRequests() {
 // eachFault calls count with the faults of the latest run by their verbs, such as "kill".
 func (r *Runner) eachFault(count func(verb string, injected int, allowed bool)) {
 	spec := r.world.Spec()
-	for verb := range course.Verbs {
+	for verb := range nemesis.Verbs {
 		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
 		neededBit := course.Step{Verb: verb}.Needs(spec.Nodes)
 		if neededBit == 0 || !r.world.Suits(verb) && r.world.Tally.Faults[verb] == 0 {
@@ -89,7 +91,7 @@ func (r *Runner) eachFault(count func(verb string, injected int, allowed bool)) 
 		}
 		allowed := spec.Faults&neededBit != 0
 		injected := r.world.Tally.Faults[verb]
-		if verb == course.Kill { // a scenario has two verbs for a crash
+		if verb == nemesis.Kill { // a scenario has two verbs for a crash
 			count(scenario.PowerCut.String(), r.world.Tally.PowerCuts, allowed)
 			injected -= r.world.Tally.PowerCuts
 		}
@@ -129,27 +131,27 @@ func (r *Runner) listTraits() []wire.Trait {
 }
 
 // countChecks counts the checks that the latest run has made, and lists the other checks that the harness declares.
-func (r *Runner) countChecks(v *sim.Violation) {
-	for _, name := range r.world.Tally.Checks {
+func (r *Runner) countChecks(v *run.Failure) {
+	for _, name := range r.world.Evidence().Made {
 		r.account.Check(name).Runs++
 	}
-	for _, name := range r.world.Tally.InUse {
+	for _, name := range r.world.Evidence().InUse {
 		r.account.Check(name)
 	}
-	for _, o := range r.world.Tally.Occasions {
-		check := r.account.Check(probe.ViolationKey(o.Check, o.Op))
-		check.Occasional = true
-		if o.Progress == environment.Applied || v != nil && v.Oracle == check.Name {
-			check.Runs++
+	for _, o := range r.world.Evidence().Occasions {
+		sum := r.account.Check(probe.ViolationKey(o.Check, o.Op))
+		sum.Occasional = true
+		if o.Nearness == check.Applied || v != nil && v.Check == sum.Name {
+			sum.Runs++
 		}
 	}
 	leftOut := r.world.Unchecked(func(string) bool { return true })
 	var buffer [16]string // saves an allocation in each run
-	for _, name := range r.world.Spec().AppendChecks(buffer[:0]) {
-		check := r.account.Check(name) // adds an entry unless there is one
-		hasHeld := v == nil && !slices.Contains(leftOut, name) && r.world.HadSubject(name)
-		if hasHeld || v != nil && v.Oracle == name {
-			check.Runs++
+	for _, name := range r.world.Spec().Checks.AppendNames(buffer[:0]) {
+		sum := r.account.Check(name) // adds an entry unless there is one
+		hasPassed := v == nil && !slices.Contains(leftOut, name) && r.world.HadSubject(name)
+		if hasPassed || v != nil && v.Check == name {
+			sum.Runs++
 		}
 	}
 }

@@ -3,7 +3,6 @@
 package runner
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/bytes/search"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -35,14 +34,14 @@ const (
 )
 
 // newDriver returns the search of nodes, or that of bytes if the command has named its channels of feedback.
-func (r *Runner) newDriver(w *worker.Worker) (worker.Driver, error) {
+func (r *Runner) newDriver(w *worker.Worker, ofBytes func(*worker.Worker) (worker.Driver, error)) (worker.Driver, error) {
 	config := w.Config
-	v := refusal.Vocabulary{Whole: "harness", Member: "node", Nodes: course.Names(r.world.MostNodes), Operations: r.world.Ops}
+	v := refusal.Vocabulary{Whole: "harness", Member: "node", Nodes: course.Names(r.world.Harness.MostNodes), Operations: r.world.Harness.Ops}
 	if err := v.CheckSuspicions(config.Goal); err != nil {
 		return nil, err
 	}
 	if len(config.Feedback) > 0 {
-		return search.New(w)
+		return ofBytes(w)
 	}
 	config.Seed += uint64(config.Shard) << 32 // so that shards draw different runs
 	if config.Steer == wire.SteerCheck {      // the harness searches as usual, and this driver replays each run that passes

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
@@ -30,7 +32,7 @@ func (r *Runner) reportLimits(p *wire.Played) {
 		Latency:      spec.LatencyAt(r.latest.course.Pace),
 		Tolerated:    spec.Tolerated,
 		Goroutines:   spec.Goroutines,
-		Files:        r.world.HasDirs || len(r.world.Files) > 0,
+		Files:        r.world.Learned.HasDirs || len(r.world.Learned.Files) > 0,
 	}
 }
 
@@ -51,7 +53,7 @@ func (r *Runner) reportLedger(p *wire.Played) {
 			p.Evaluated[name] = true
 		}
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
-		for _, topic := range r.world.States.Named(awaited.Name) {
+		for _, topic := range r.world.Learned.States.Named(awaited.Name) {
 			hasRun := topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited)
 			if hasRun {
 				p.Evaluated[name] = p.Evaluated[name] || slices.ContainsFunc(topic.States, hasCome)
@@ -71,7 +73,7 @@ func (r *Runner) reportIdle(p *wire.Played, part course.Part) {
 	} else {
 		p.Idle = append(p.Idle, idle)
 	}
-	p.Idle[len(p.Idle)-1].Unsent = slices.Contains(r.world.Tally.Refused, r.latest.course.Steps[part.Event].Lie)
+	p.Idle[len(p.Idle)-1].Unsent = slices.Contains(r.world.Tally.Liars.Refused, r.latest.course.Steps[part.Event].Lie)
 }
 
 // reportEffects reports what an action has achieved, and whether that is less than the scenario records.
@@ -116,7 +118,7 @@ func (r *Runner) reportLoss(p *wire.Played, part course.Part, why string) {
 // effectOfActing returns what a step achieves whenever it does anything at all.
 func effectOfActing(v scenario.Verb) scenario.Effects {
 	switch {
-	case v.TakesMessages(), v.IsLie(), v == scenario.SlowDisk, v == scenario.FailDisk:
+	case v.TakesMessages(), v.IsLie(), v.Nemesis().Is(nemesis.Trouble) && v.Nemesis().Row().Name != fault.Callback:
 		return scenario.WasFelt
 	case v == scenario.Kill, v == scenario.PowerCut, v == scenario.Pause:
 		return scenario.WasReady
@@ -150,7 +152,7 @@ func (r *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
 		return "the node rejects the request"
 	case lost&scenario.Succeeded != 0:
 		return "the request gets no answer"
-	case lost&scenario.WasReady != 0 && !a.HeldUp:
+	case lost&scenario.WasReady != 0 && !a.WasDelayed:
 		return "the node does nothing for it"
 	case s.Met != "" && !slices.Contains(a.Met, s.Met):
 		return refusal.Listed(fmt.Sprintf("in place of %q it meets", s.Met), a.Met)

@@ -40,7 +40,7 @@ func (g *goTest) addSaved(add func(name string, seed []byte)) {
 			add(file.Name, []byte(file.Path))
 		}
 	}
-	if err := g.world.CanRun(); err != nil && len(g.saved) == 0 {
+	if err := g.world.Harness.CanRun(); err != nil && len(g.saved) == 0 {
 		g.f.Skip(err)
 	}
 }
@@ -159,7 +159,7 @@ func (g *goTest) load(path string) (*translation, error) {
 func (g *goTest) whyCannotRun(x *translation) string {
 	build := x.scenario.Build
 	switch {
-	case g.world.CanRun() != nil:
+	case g.world.Harness.CanRun() != nil:
 		return "whose nodes have goroutines"
 	case lacksAnnotations(x):
 		return "whose triggers wait for annotations"

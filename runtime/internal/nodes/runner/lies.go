@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
@@ -26,7 +27,7 @@ func (r *Runner) countLies() {
 	tally := &r.world.Tally
 	sum.Faulty++
 	sum.Twins += uint64(min(spec.Twins, 1))
-	sum.Breakdowns += uint64(tally.Breakdowns)
+	sum.Breakdowns += uint64(tally.Liars.Breakdowns)
 	counts := map[*scenario.Lie]*wire.FieldCount{} // a lasting lie acts on many messages
 	countOf := func(l *scenario.Lie) *wire.FieldCount {
 		if counts[l] == nil {
@@ -34,13 +35,13 @@ func (r *Runner) countLies() {
 		}
 		return counts[l]
 	}
-	for _, l := range tally.Lies {
+	for _, l := range tally.Liars.Lies {
 		countOf(l).Changed++
 	}
-	for _, l := range tally.Refused {
+	for _, l := range tally.Liars.Refused {
 		countOf(l).Refused++
 	}
-	for _, l := range tally.Accepted {
+	for _, l := range tally.Liars.Accepted {
 		countOf(l).Accepted++
 	}
 }
@@ -61,15 +62,15 @@ func (r *Runner) listFields() {
 	if sum == nil {
 		return
 	}
-	sum.HasDecoded = r.world.HasDecoded
-	if err := r.world.DecodeError; err != nil {
+	sum.HasDecoded = r.world.Learned.HasDecoded
+	if err := r.world.Learned.DecodeError; err != nil {
 		sum.DecodeError = err.Error()
 	}
 	spec := r.world.Spec()
-	sum.MoreFields = r.world.Catalog.IsFull
-	for _, f := range r.world.Catalog.Fields {
+	sum.MoreFields = r.world.Learned.Catalog.IsFull
+	for _, f := range r.world.Learned.Catalog.Fields {
 		count := *r.fieldCount(f.Kind + "." + f.Path)
-		count.MayChange = !f.NamesSender || count.Changed > 0 || spec != nil && r.world.MayNameOthers(spec)
+		count.MayChange = !f.NamesSender || count.Changed > 0 || spec != nil && r.world.Liars.MayNameOthers(spec)
 		sum.Fields = append(sum.Fields, count)
 	}
 	clear(r.fields)
@@ -83,7 +84,7 @@ func (r *Runner) explainIdleLie(a scenario.Action) string {
 		return "its sender is not faulty (write a line such as: set faulty = c)"
 	}
 	var catalog tamper.Catalog
-	for _, k := range r.world.Known() {
+	for _, k := range r.world.Liars.Known() {
 		if k.Kind == a.Lie.Kind && k.Content != nil {
 			catalog.Learn(spec.Sealed, k.Kind, k.Content, k.Sender, 1)
 		}
@@ -110,11 +111,11 @@ func (r *Runner) explainIdleLie(a scenario.Action) string {
 		return fmt.Sprintf("%s has no such field (%s)", a.Lie.Kind, refusal.Choices(a.Lie.Field, "it has", paths))
 	case a.Lie.IsMissing && !slices.ContainsFunc(catalog.Fields[own].Edits, func(e tamper.Edit) bool { return e.IsMissing }):
 		return a.Lie.Field + " is no field of protobuf that such a message lacks (delete the word missing)"
-	case a.Verb == scenario.Omit && !slices.Contains(catalog.Fields[own].Edits, tamper.Edit{Verb: course.Omit}):
+	case a.Verb == scenario.Omit && !slices.Contains(catalog.Fields[own].Edits, tamper.Edit{Verb: nemesis.Omit}):
 		return a.Lie.Field + " cannot be missing (change it to zero instead)"
 	case a.Lie.By != 0 && !catalog.Fields[own].IsNumber:
 		return a.Lie.Field + " is no integer (change it to zero or to earlier instead)"
-	case slices.ContainsFunc(r.world.Tally.Refused, func(l *scenario.Lie) bool { return *l == a.Lie }):
+	case slices.ContainsFunc(r.world.Tally.Liars.Refused, func(l *scenario.Lie) bool { return *l == a.Lie }):
 		return "c.Sign or c.Encode refuses the changed message, or undoes the change"
 	}
 	return "no faulty node sends such a message there meanwhile, or the field would stay the same"

@@ -7,6 +7,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -54,7 +55,7 @@ func (r *Runner) fromDraft(x *translation) (err error) {
 		d.step(&s)
 		x.course.Steps = append(x.course.Steps, s)
 	}
-	if x.spec, err = r.world.SpecWith(x.course.Settings); err != nil {
+	if x.spec, err = r.world.Harness.SpecWith(x.course.Settings); err != nil {
 		return err
 	}
 	x.scenario, x.plan = x.course.Write(&x.spec.Setup)
@@ -89,7 +90,7 @@ type stepHead struct {
 	lasts, time        time.Duration
 	op, args           int
 	nodes, to          course.Set
-	verb               course.Verb
+	verb               nemesis.Verb
 	ends, all, isWhole bool
 }
 

@@ -3,16 +3,19 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -36,13 +39,12 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	}
 	p.Args = x.arguments()
 	p.NodesTimeout = x.spec.Timeout
-	p.Checks = environment.AppendStandingChecks(x.spec.AppendChecks(nil))
+	p.Checks = check.AppendStandingNames(x.spec.Checks.AppendNames(nil))
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Checks()...)
 	}
 	p.Checks = append(p.Checks, wire.NodeDeadlockCheck, wire.NodeHangCheck)
-	settings := r.world.NewHeader(&x.spec.Setup)
-	return r.world.Format.Header(x.course.Seed, settings...), p, nil
+	return r.world.Harness.NewHeader(&x.spec.Setup).Input(x.course.Seed), p, nil
 }
 
 // arguments returns all arguments of each step that calls an operation, including those that the step leaves out.
@@ -50,7 +52,7 @@ func (x *translation) arguments() map[int][]wire.Choice {
 	all := map[int][]wire.Choice{}
 	for _, part := range x.plan.Parts {
 		call := &x.course.Steps[part.Event]
-		if call.Verb != course.Do {
+		if call.Verb != nemesis.Do {
 			continue
 		}
 		op := x.spec.Ops[call.Op]
@@ -66,7 +68,7 @@ func (x *translation) arguments() map[int][]wire.Choice {
 // long as usual.
 func (r *Runner) SetPatience(patience map[int]time.Duration) {
 	for _, part := range r.latest.plan.Parts {
-		if cue := &r.latest.course.Steps[part.Event]; cue.Verb == course.When {
+		if cue := &r.latest.course.Steps[part.Event]; cue.Verb == nemesis.When {
 			cue.Time = patience[part.Step]
 		}
 	}
@@ -79,11 +81,11 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Lasted = r.world.Waited()
 	p.Tasks = tally.Tasks
 	p.Stages = stagesOf(r.latest.scenario.Stages.Suspicion)
-	p.Checks = append(p.Checks, tally.Checks...)
+	p.Checks = append(p.Checks, r.world.Evidence().Made...)
 	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
-	for _, o := range tally.Occasions {
+	for _, o := range r.world.Evidence().Occasions {
 		p.Checks = append(p.Checks, o.Check)
-		if o.Progress == environment.Declared && expects(r.latest.scenario, o) {
+		if o.Nearness == check.Unmet && expects(r.latest.scenario, o) {
 			p.Excused = ordered.Add(p.Excused, o.Check)
 		}
 	}
@@ -95,7 +97,7 @@ func (r *Runner) Report(p *wire.Played) {
 }
 
 // expects reports whether a scenario records a failure of the check of an occasion, and of its operation.
-func expects(s *scenario.Scenario, o environment.Occasion) bool {
+func expects(s *scenario.Scenario, o check.Occasion) bool {
 	key, _, _ := strings.Cut(s.Expect, ": ")
 	return s.Expects(o.Check) && (o.Op == "" || key == probe.ViolationKey(o.Check, o.Op))
 }
@@ -115,31 +117,10 @@ func (r *Runner) RecoveryHasAsked() bool { return r.world.Tally.RecoveryHasAsked
 
 // explainIdle says why the action of the step at an index has had no effect.
 func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
-	result := wire.Idle{Step: index}
-	switch a.Verb {
-	case scenario.Release, scenario.Heal, scenario.Resume, scenario.Start:
-		result.Why = "there is no fault for it to end"
-		result.Repair = true
-	case scenario.Deliver:
-		result.Why = "no message waits there, or the link is cut, or the receiver does not run"
-	case scenario.Reorder:
-		result.Why = "fewer than two messages wait there"
-	case scenario.Lose, scenario.Duplicate, scenario.Postpone:
-		result.Why = "no message waits there"
-	case scenario.Hold, scenario.Block, scenario.Partition:
-		result.Why = "the links are cut already"
-	case scenario.Delay:
-		result.Why = "the goroutine holds a lock in a package variable, which would stop other nodes too"
-	case scenario.Stall, scenario.Fail:
-		result.Why = "the node does not come to that callback meanwhile" + r.otherCallbacks(a)
-	case scenario.SlowDisk:
-		result.Why = "the node syncs nothing meanwhile"
-	case scenario.FailDisk:
-		result.Why = "the node neither writes nor syncs in env.Dir meanwhile"
-	case scenario.Reset:
-		result.Why = "the nodes have no TCP connection"
-	default:
-		result.Why = "the node does not run"
+	verb := a.Verb.Nemesis()
+	result := wire.Idle{Step: index, Why: cmp.Or(verb.Row().Idle, "the node does not run"), Repair: verb.Is(nemesis.Repair)}
+	if verb.Row().Name == fault.Callback {
+		result.Why += r.otherCallbacks(a)
 	}
 	if a.Verb.IsLie() {
 		result.Why = r.explainIdleLie(a)
@@ -177,7 +158,7 @@ func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 // otherCallbacks returns a hint that lists the callbacks on which an action could act, unless its own is among them.
 func (r *Runner) otherCallbacks(a scenario.Action) string {
 	var names []string
-	for _, at := range r.world.Callbacks {
+	for _, at := range r.world.Places.Callbacks {
 		if at.MayFail || a.Verb == scenario.Stall {
 			names = append(names, at.Callback)
 		}

@@ -10,11 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
-	"github.com/ijongo/ijongo/runtime/sim"
-	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -46,34 +43,36 @@ type Runner struct {
 
 // New returns the runner of a fuzz function.
 func New(name string, w *environment.World) *Runner {
-	r := &Runner{name: name, world: w, layout: w.Format.Layout()}
+	r := &Runner{name: name, world: w, layout: w.Harness.Layout}
 	r.layout.OfNodes = true
 	r.layout.Most = maxSearchedEvents
 	return r
 }
 
-// Fuzz takes the place of f.Fuzz.
-func Fuzz(f *testing.F, w *environment.World) {
+// Fuzz takes the place of f.Fuzz. A search of bytes, which the command asks for by naming its channels of feedback, has
+// the driver that ofBytes returns.
+func Fuzz(f *testing.F, w *environment.World, ofBytes func(*worker.Worker) (worker.Driver, error)) {
 	config, err := run.ReadConfig()
 	if err != nil {
 		worker.Fatal(f, err.Error())
 	}
 	// Plain go test has no mode. There, goTest decides for each scenario what to do if this build cannot run it.
 	isPlainGoTest := config.Mode == ""
-	if err := w.CanRun(); err != nil && !isPlainGoTest {
+	if err := w.Harness.CanRun(); err != nil && !isPlainGoTest {
 		worker.Refuse(f, err)
 	}
 	// A searching world does not blame nodes without progress. In mutation testing that would hide the planted bug.
 	testsMutant := config.Mutant != 0
-	w.Searching = config.Mode == wire.Search && !testsMutant
+	w.Options.Searching = config.Mode == wire.Search && !testsMutant
 	f.Cleanup(background.Exclude())
-	w.LongestEvent = longestEvent(config.Timeout)
-	w.IsKnown = run.KnownBy(os.Getenv(wire.EnvKnown))
+	w.Options.LongestEvent = longestEvent(config.Timeout)
+	w.Options.IsKnown = run.KnownBy(os.Getenv(wire.EnvKnown))
 	r := New(f.Name(), w)
 	r.isPlainGoTest = isPlainGoTest
 	probe.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
-	worker.HookNodes(f, worker.Engine{Nodes: r, NewDriver: r.newDriver}, config, tests.addSaved, tests.run)
+	newDriver := func(w *worker.Worker) (worker.Driver, error) { return r.newDriver(w, ofBytes) }
+	worker.HookNodes(f, worker.Engine{Nodes: r, NewDriver: newDriver}, config, tests.addSaved, tests.run)
 }
 
 // longestEvent returns the CPU time for which a node may stay in a loop, given the timeout of a run. It is well below
@@ -84,9 +83,9 @@ func longestEvent(timeout time.Duration) time.Duration {
 
 // SetExperiment implements [run.Nodes].
 func (r *Runner) SetExperiment(x *wire.Experiment) {
-	r.world.Experiment = wire.Experiment{}
+	r.world.Options.Experiment = wire.Experiment{}
 	if x != nil {
-		r.world.Experiment = *x
+		r.world.Options.Experiment = *x
 	}
 }
 
@@ -95,7 +94,7 @@ func (r *Runner) IsText(input []byte) bool { return scenario.Is(input) }
 
 // Run plays an input. The error is a mistake of the harness.
 func (r *Runner) Run(input []byte, o *run.Outcome) error {
-	if err := r.world.CanRun(); err != nil {
+	if err := r.world.Harness.CanRun(); err != nil {
 		return err
 	}
 	defer r.notePassed(o)
@@ -114,7 +113,7 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 // notePassed stores the known failures and the traits of the latest run in o. Defer it, because the run may go on to
 // a panic.
 func (r *Runner) notePassed(o *run.Outcome) {
-	o.Passed, o.Traits, o.Faults = r.world.Passed, r.listTraits(), r.world.Tally.Among
+	o.Passed, o.Traits, o.Faults = r.world.Verdict.Passed, r.listTraits(), r.world.Tally.Among
 	o.Chronicle = r.trials.chronicler.Chronicle()
 	if r.search != nil {
 		o.Origin = r.drawnCourse().Seed
@@ -122,7 +121,7 @@ func (r *Runner) notePassed(o *run.Outcome) {
 }
 
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
-func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
+func (r *Runner) conclude(v *run.Failure, o *run.Outcome) {
 	r.countRun(v)
 	o.NoWork = !r.world.HasWorked() || v == nil && (r.world.HasGivenUp() || r.world.Tally.AwaitsAnnotation())
 	if v == nil && r.world.Tally.NoVerdict == environment.MissedGoal {
@@ -137,12 +136,12 @@ func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	}
 	// If a check fails only because the nodes have never decided or answered anything, the harness may be unfinished.
 	// A searching world has already considered that. Otherwise, as with AFL++, the campaign needs the report to do so.
-	if !r.world.Searching && r.world.NeverBegan(v.Oracle) {
+	if !r.world.Options.Searching && r.world.Tally.NeverBegan(v.Check) {
 		o.Workloads = r.undecidedReport()
 	}
 	r.world.TraceViolation(v)
-	o.Failure = new(environment.FailureOf(v.Oracle, v.State, v.Detail))
-	if facts := r.world.Facts; facts.Stalled {
+	o.Failure = new(*v)
+	if facts := r.world.Verdict.Facts; facts.Stalled {
 		o.Failure.Facts = &facts
 	}
 }
@@ -167,35 +166,30 @@ func (r *Runner) undecidedReport() *wire.Workloads {
 }
 
 // playScenario runs the text of a scenario.
-func (r *Runner) playScenario(text []byte) (*sim.Violation, error) {
+func (r *Runner) playScenario(text []byte) (*run.Failure, error) {
 	translated, err := r.translateValid(text)
 	if err != nil {
 		return nil, err
 	}
-	r.world.Plan = translated.plan // lets a timeline quote the scenario's steps
-	r.world.Sought = translated.scenario.Stages.Suspicion
-	defer func() { r.world.Plan, r.world.Sought = nil, "" }()
+	r.world.Options.Plan = translated.plan // lets a timeline quote the scenario's steps
+	r.world.Options.Sought = translated.scenario.Stages.Suspicion
+	defer func() { r.world.Options.Plan, r.world.Options.Sought = nil, "" }()
 	if known := translated.scenario.Build.Known; known != "" && r.isPlainGoTest { // no command has read that line
-		defer func(before func(*run.Failure) bool) { r.world.IsKnown = before }(r.world.IsKnown)
-		r.world.IsKnown = run.KnownBy(known)
+		defer func(before func(*run.Failure) bool) { r.world.Options.IsKnown = before }(r.world.Options.IsKnown)
+		r.world.Options.IsKnown = run.KnownBy(known)
 	}
 	return r.world.Follow(translated.course)
 }
 
 // playBytes runs a byte input. It translates the input to a scenario only if a timeline has to quote its steps.
-func (r *Runner) playBytes(input []byte) (*sim.Violation, error) {
+func (r *Runner) playBytes(input []byte) (*run.Failure, error) {
 	if probe.Tracing() {
 		translated, err := r.translateValid(input)
 		if err != nil {
 			return nil, err
 		}
-		r.world.Plan = translated.plan
-		defer func() { r.world.Plan = nil }()
+		r.world.Options.Plan = translated.plan
+		defer func() { r.world.Options.Plan = nil }()
 	}
-	return r.world.Run(r.bounded(input))
-}
-
-// bounded cuts a byte input to the number of events that a scenario can hold. Other fuzzers may make longer inputs.
-func (r *Runner) bounded(input []byte) []byte {
-	return ordered.Head(input, r.layout.Header+course.MaxEvents*r.layout.Record)
+	return r.world.PlayBytes(input)
 }

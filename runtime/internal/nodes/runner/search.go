@@ -21,7 +21,7 @@ func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
 	r.trials.rng = mutate.NewRNG(^config.Seed, config.Worker, config.Restarts)
 	r.goal = config.Goal
 	r.mirror.shared = shared
-	r.world.OnDraw = r.mirror.update
+	r.world.Options.OnDraw = r.mirror.update
 }
 
 // Draw is like [Runner.Run] for a run that the search chooses.
@@ -83,9 +83,9 @@ func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
 	if err != nil {
 		return err
 	}
-	onDraw := r.world.OnDraw
-	r.world.OnDraw = nil // the campaign has this input already
-	defer func() { r.world.OnDraw = onDraw }()
+	onDraw := r.world.Options.OnDraw
+	r.world.Options.OnDraw = nil // the campaign has this input already
+	defer func() { r.world.Options.OnDraw = onDraw }()
 	defer r.notePassed(o)
 	r.trials.latest = nil
 	v, err := r.search.Adopt(x.course)
@@ -115,7 +115,7 @@ func (r *Runner) LeavesOut(input []byte) (why string, err error) {
 		return "no longer applies: " + x.refused.Msg, nil
 	}
 	for _, s := range x.spec.Settings {
-		fixed, isFixed := r.world.FixedValue(s)
+		fixed, isFixed := r.world.Harness.FixedValue(s)
 		if isFixed && fixed != s.Chosen {
 			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[fixed]), nil
 		}
@@ -132,7 +132,7 @@ func (r *Runner) Steering() *wire.Steering {
 	s.Topics = nil
 	s.States = 0
 	for _, topic := range all {
-		isListed := topic.Strikes > 0 || slices.ContainsFunc(r.world.States.Named(topic.Name), r.expectsStrikes)
+		isListed := topic.Strikes > 0 || slices.ContainsFunc(r.world.Learned.States.Named(topic.Name), r.expectsStrikes)
 		if !isListed {
 			continue
 		}

@@ -108,7 +108,7 @@ func (r *Runner) otherValues(trigger *scenario.Trigger) string {
 		return r.otherPlaces(trigger.Name)
 	}
 	var values []string
-	for _, topic := range r.world.States.Named(trigger.Name) {
+	for _, topic := range r.world.Learned.States.Named(trigger.Name) {
 		for _, s := range topic.States {
 			if s.Has(trigger.Value) {
 				return ""
@@ -124,7 +124,7 @@ func (r *Runner) otherValues(trigger *scenario.Trigger) string {
 
 // otherPlaces returns a hint with the nearest name of a place, if the nodes have never passed the awaited one.
 func (r *Runner) otherPlaces(awaited string) string {
-	names := r.world.PlaceNames()
+	names := r.world.Places.PlaceNames()
 	if slices.Contains(names, awaited) {
 		return ""
 	}

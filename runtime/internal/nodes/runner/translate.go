@@ -66,19 +66,11 @@ func (r *Runner) translateValid(input []byte) (*translation, error) {
 
 // fromBytes fills in x from a byte input. Its header gives the settings, and each of its events gives one step.
 func (r *Runner) fromBytes(x *translation) (err error) {
-	h := r.world.Harness
-	input := r.bounded(x.input)
-	header := make(course.Header, h.Format.Config)
-	h.Format.Configuration(input, header)
-	if x.spec, err = h.SpecOf(header); err != nil {
+	x.course = new(course.Course)
+	if x.spec, err = r.world.Harness.FromBytes(x.course, x.input); err != nil {
 		return err
 	}
-	setup := &x.spec.Setup
-	x.course = &course.Course{Seed: h.Format.Seed(input), Settings: setup.Choices(), Away: header.Away(setup), Pace: course.LeastPace()}
-	for i := range h.Format.Events(input) {
-		x.course.Steps = append(x.course.Steps, h.Decode(h.Format.Event(input, i), setup))
-	}
-	x.scenario, x.plan = x.course.Write(setup)
+	x.scenario, x.plan = x.course.Write(&x.spec.Setup)
 	x.scenario.Test = r.name
 	return nil
 }
@@ -113,7 +105,7 @@ func (r *Runner) fromText(x *translation) error {
 			return err
 		}
 	}
-	course, plan, mistake := h.Read(s, &spec.Setup, r.world.States)
+	course, plan, mistake := h.Read(s, &spec.Setup, r.world.Learned.States)
 	if mistake != nil {
 		return mistake
 	}
@@ -133,7 +125,7 @@ func (r *Runner) checkSetting(c scenario.Choice, declared []course.Setting) erro
 	if c.Name == course.FirstPhaseSetting && i < 0 {
 		return nil
 	}
-	if err := r.world.CheckChoice(c); err != nil {
+	if err := r.world.Harness.CheckChoice(c); err != nil {
 		return c.Pos.Errorf("%v", err)
 	}
 	if i < 0 {

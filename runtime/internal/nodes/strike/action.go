@@ -2,7 +2,7 @@
 
 package strike
 
-import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
+import "github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 
 // An action is what a strike does to a node, in three parts. For example: lose the messages that the node has just
 // sent, isolate it, and then fire a timer of a peer. The peers and the durations are drawn each time that it is taken.
@@ -13,7 +13,7 @@ type action struct {
 	op     int // the operation that the sequel calls, modulo the number of operations
 
 	// An action after a trigger can begin with a Delay, Stall or Fail at the visit. The other parts then act meanwhile.
-	interruption course.Verb
+	interruption nemesis.Verb
 	callback     string // for Stall and Fail
 }
 
@@ -128,7 +128,7 @@ func (s *Search) randomVictim() victim {
 	if c := s.run.climb; c != nil && len(c.nodes) > 0 && s.chance(0.5) {
 		return victim{node: oneOf(s.random, c.nodes[len(c.nodes)-1], oneOf(s.random, c.nodes...))}
 	}
-	busiest := s.world.Busiest()
+	busiest := s.world.Network.Busiest()
 	anyNode := s.Intn(s.setup().Nodes)
 	return victim{node: oneOf(s.random, busiest, busiest, anyNode)}
 }

@@ -146,7 +146,7 @@ func (s *Search) keepStageWay(c *climb, node int, isNewLevel bool) bool {
 	if isSideEffect := s.run.climb != c || !isNewLevel; isSideEffect && len(p.ways) >= fewStageWays {
 		return false
 	}
-	steps, ok := s.world.CourseUntilNow()
+	steps, ok := s.world.Triggers.CourseUntilNow()
 	if !ok {
 		return false
 	}
@@ -170,18 +170,18 @@ func (s *Search) keepStageWay(c *climb, node int, isNewLevel bool) bool {
 func (s *Search) visitInAscent(state *states.State, node int) {
 	r := &s.run
 	isStage := func(stage probe.Stage) bool { return stage.Place >= 0 && s.table.TopicOf(stage.Place) == state.Topic }
-	if r.replaying != nil || r.ended || !slices.ContainsFunc(r.Stages, isStage) || !s.world.CanStrike() {
+	if r.replaying != nil || r.ended || !slices.ContainsFunc(r.Stages, isStage) || !s.world.Triggers.CanStrike() {
 		return
 	}
 	v := victim{node: node, afterTrigger: true}
 	switch {
 	case r.due:
 		s.strikeSteps = s.appendDue(s.strikeSteps[:0], v)
-		s.world.Strike(state, node, s.strikeSteps)
+		s.world.Triggers.Strike(state, node, s.strikeSteps)
 		r.since = len(s.Course.Steps) - len(s.strikeSteps)
 	case len(r.queued) == 0 && s.chance(stageStrikeChance):
 		s.strikeSteps = s.appendStrike(s.strikeSteps[:0], v)
-		s.world.Strike(state, node, s.strikeSteps)
+		s.world.Triggers.Strike(state, node, s.strikeSteps)
 	}
 }
 

@@ -2,7 +2,7 @@
 
 package strike
 
-import "github.com/ijongo/ijongo/runtime/sim"
+import "github.com/ijongo/ijongo/runtime/internal/common/run"
 
 // This file divides the time that the climbs leave among three kinds of run. Each kind finds bugs that the others
 // seldom find, and nobody knows which the next bug needs. So each gets a share of the tasks, which follows its yield.
@@ -74,9 +74,9 @@ func (s *Search) chooseKind() kind {
 }
 
 // runOfKind draws and plays a run, and charges it to its kind.
-func (s *Search) runOfKind(k kind) (*sim.Violation, error) {
+func (s *Search) runOfKind(k kind) (*run.Failure, error) {
 	strikes := [kinds]float64{randomRun: 0, strikingRun: 1, continuingRun: strikingShare}[k]
-	s.run = run{mixture: s.drawMixture(strikes)}
+	s.run = current{mixture: s.drawMixture(strikes)}
 	defer func() { s.budget.note(k, float64(s.world.Tally.Tasks+stageOverhead), s.run.yield) }()
 	return s.playFrom(k == continuingRun)
 }

@@ -5,6 +5,7 @@ package strike
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -44,13 +45,13 @@ func (s *Search) newBuilder(steps []course.Step, v victim) stepBuilder {
 func (b *stepBuilder) interrupt(what action) bool {
 	var s course.Step
 	switch what.interruption {
-	case course.Nothing:
+	case nemesis.Nothing:
 		return false
-	case course.Delay:
-		s = course.Step{Verb: course.Delay, Nodes: b.victim, By: b.drawDelay()}
+	case nemesis.Delay:
+		s = course.Step{Verb: nemesis.Delay, Nodes: b.victim, By: b.drawDelay()}
 	default:
 		s = b.callbackFault(what.interruption, what.callback, b.victim)
-		if s.Verb == course.Fail && b.chance(0.5) {
+		if s.Verb == nemesis.Fail && b.chance(0.5) {
 			s.For = 0 // only the calls of this event fail
 		}
 	}
@@ -69,11 +70,11 @@ func (b *stepBuilder) prepare(f fault) {
 			c.Before = oneOf(b.random, course.Send, course.Sync, course.Write)
 			c.Nth = oneOf(b.random, 1, 1, 2, 3)
 		}
-		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: c, AtVisit: b.afterTrigger})
+		b.add(course.Step{Verb: nemesis.Kill, Nodes: b.victim, Crash: c, AtVisit: b.afterTrigger})
 	case f == flood:
-		b.steps = append(b.steps, course.Step{Verb: course.Heal})
+		b.steps = append(b.steps, course.Step{Verb: nemesis.Heal})
 	case f.isPartition() && b.straggler() == nil && b.chance(healShare): // several partitions at once might leave no majority
-		b.steps = append(b.steps, course.Step{Verb: course.Heal})
+		b.steps = append(b.steps, course.Step{Verb: nemesis.Heal})
 	}
 }
 
@@ -81,17 +82,17 @@ func (b *stepBuilder) prepare(f fault) {
 func (b *stepBuilder) addFate(sent fate) {
 	switch sent {
 	case delivered:
-		b.takeAll(course.Deliver, b.victim, b.peers)
+		b.takeAll(nemesis.Deliver, b.victim, b.peers)
 	case lost:
-		b.takeAll(course.Lose, b.victim, b.peers)
+		b.takeAll(nemesis.Lose, b.victim, b.peers)
 	case reachOne:
-		b.takeAll(course.Deliver, b.victim, b.peer)
-		b.takeAll(course.Lose, b.victim, b.peers)
+		b.takeAll(nemesis.Deliver, b.victim, b.peer)
+		b.takeAll(nemesis.Lose, b.victim, b.peers)
 	case late:
-		b.addLinkFault(oneOf(b.random, course.Postpone, course.Hold), b.victim, b.peers)
+		b.addLinkFault(oneOf(b.random, nemesis.Postpone, nemesis.Hold), b.victim, b.peers)
 	case twice:
-		b.addLinks(course.Step{Verb: course.Duplicate, Nodes: b.victim, To: b.peers})
-		b.addLinkFault(course.Postpone, b.victim, b.peers)
+		b.addLinks(course.Step{Verb: nemesis.Duplicate, Nodes: b.victim, To: b.peers})
+		b.addLinkFault(nemesis.Postpone, b.victim, b.peers)
 	}
 }
 
@@ -99,23 +100,23 @@ func (b *stepBuilder) addFate(sent fate) {
 func (b *stepBuilder) addFault(f fault) {
 	switch f {
 	case restart:
-		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: b.crash(restarts)})
+		b.add(course.Step{Verb: nemesis.Kill, Nodes: b.victim, Crash: b.crash(restarts)})
 	case crash:
-		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: b.crash(!restarts), Ends: true, For: b.duration})
+		b.add(course.Step{Verb: nemesis.Kill, Nodes: b.victim, Crash: b.crash(!restarts), Ends: true, For: b.duration})
 	case flood:
-		b.takeAll(course.Deliver, b.peers, b.victim)
+		b.takeAll(nemesis.Deliver, b.peers, b.victim)
 	case isolate:
-		b.addLinkFault(course.Partition, b.victim, b.peers)
+		b.addLinkFault(nemesis.Partition, b.victim, b.peers)
 	case isolatePeer:
-		b.addLinkFault(course.Partition, b.peer, b.victim|(b.peers&^b.peer))
+		b.addLinkFault(nemesis.Partition, b.peer, b.victim|(b.peers&^b.peer))
 	case split:
-		b.addLinkFault(course.Partition, b.victim|b.peer, b.peers&^b.peer)
+		b.addLinkFault(nemesis.Partition, b.victim|b.peer, b.peers&^b.peer)
 	case cutOne:
-		b.addLinkFault(course.Partition, b.victim, b.peer)
+		b.addLinkFault(nemesis.Partition, b.victim, b.peer)
 	case deafen:
-		b.addLinkFault(course.Hold, b.peers, b.victim)
+		b.addLinkFault(nemesis.Hold, b.peers, b.victim)
 	case mute:
-		b.addLinkFault(course.Block, b.victim, b.peers)
+		b.addLinkFault(nemesis.Block, b.victim, b.peers)
 	}
 }
 
@@ -124,10 +125,10 @@ func (b *stepBuilder) addSequel(then sequel, op int) {
 	switch then {
 	case fireTimer:
 		clocks := b.oneNodeOf(b.peers)
-		if b.setup().Faults&course.Drift == 0 { // all clocks have to advance together
+		if b.setup().Faults&nemesis.Drift == 0 { // all clocks have to advance together
 			clocks = b.victim | b.peers
 		}
-		b.add(course.Step{Verb: course.Advance, Nodes: clocks, Time: b.timeouts(b.logUniform(1, 2))})
+		b.add(course.Step{Verb: nemesis.Advance, Nodes: clocks, Time: b.timeouts(b.logUniform(1, 2))})
 	case callOnce:
 		b.call(op, b.victim)
 	case callRepeatedly:
@@ -159,7 +160,7 @@ func (b *stepBuilder) crash(restart bool) course.Crash {
 // a callback counts as one more operation.
 func (b *stepBuilder) call(op int, node course.Set) {
 	ops := len(b.setup().Ops)
-	hasCallbacks := len(b.world.Callbacks) > 0 && !b.run.outage.isOn()
+	hasCallbacks := len(b.world.Places.Callbacks) > 0 && !b.run.outage.isOn()
 	if hasCallbacks && b.Intn(max(ops+1, 8)) == 0 {
 		b.add(b.anyCallbackFault(node))
 	} else if ops > 0 {
@@ -171,16 +172,16 @@ func (b *stepBuilder) addCall(op int, node course.Set) {
 	if node != 0 {
 		node = b.aim(op, node)
 	}
-	b.add(course.Step{Verb: course.Do, Nodes: node, Op: op, Args: b.drawArgs(op)})
+	b.add(course.Step{Verb: nemesis.Do, Nodes: node, Op: op, Args: b.drawArgs(op)})
 }
 
 // takeAll adds a step that delivers or loses all messages that wait on the links.
-func (b *stepBuilder) takeAll(verb course.Verb, from, to course.Set) {
+func (b *stepBuilder) takeAll(verb nemesis.Verb, from, to course.Set) {
 	b.addLinks(course.Step{Verb: verb, Nodes: from, To: to, All: true})
 }
 
 // addLinkFault adds a fault of links that ends after b.duration.
-func (b *stepBuilder) addLinkFault(verb course.Verb, from, to course.Set) {
+func (b *stepBuilder) addLinkFault(verb nemesis.Verb, from, to course.Set) {
 	b.addLinks(course.Step{Verb: verb, Nodes: from, To: to, Ends: true, For: b.duration})
 }
 
@@ -197,7 +198,7 @@ func (b *stepBuilder) add(s course.Step) {
 	if s.Nodes == 0 || !b.allows(&s) {
 		return
 	}
-	isAboutIt := s.Verb != course.Advance && (s.Nodes == b.victim || s.To == b.victim)
+	isAboutIt := s.Verb != nemesis.Advance && (s.Nodes == b.victim || s.To == b.victim)
 	if b.afterTrigger && isAboutIt {
 		s.Nodes, s.NodesAre = b.role(s.Nodes)
 		s.To, s.ToAre = b.role(s.To)

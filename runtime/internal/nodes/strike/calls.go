@@ -5,6 +5,7 @@ package strike
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -52,7 +53,7 @@ type latestSign struct {
 func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
 	a := &s.acceptance
 	latest := &a.latest[op][node]
-	now := sign{op: op, lastKind: s.world.LastKind(node), wasCalled: latest.call > 0}
+	now := sign{op: op, lastKind: s.world.Processes.LastKind(node), wasCalled: latest.call > 0}
 	now.wasRejected = now.wasCalled && s.world.WasRejected(latest.call-1)
 	if latest.stats == nil || latest.sign != now {
 		if a.stats[now] == nil {
@@ -64,7 +65,7 @@ func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
 	for len(a.ofStates[op]) < len(s.table.States) {
 		a.ofStates[op] = append(a.ofStates[op], new(signStats))
 	}
-	for state := range s.world.LastingStates(node) {
+	for state := range s.world.Triggers.LastingStates(node) {
 		all = append(all, a.ofStates[op][state.Index])
 	}
 	return all
@@ -119,7 +120,7 @@ func (s *Search) aim(op int, node course.Set) course.Set {
 	if s.forbids(op) && s.model == nil {
 		return 0
 	}
-	callees := s.world.Callees(op)
+	callees := s.world.Processes.Callees(op)
 	if node&callees == 0 {
 		node = s.oneNodeOf(callees)
 	}
@@ -148,10 +149,10 @@ func (s *Search) appendOwed(steps []course.Step) []course.Step {
 	}
 	i := s.Intn(len(a.owed))
 	op := a.owed[i]
-	node := s.oneNodeOf(s.world.Callees(op))
+	node := s.oneNodeOf(s.world.Processes.Callees(op))
 	if node == 0 || s.acceptanceAt(op, node.First()) < likelyAccepted {
 		return steps
 	}
 	a.owed = slices.Delete(a.owed, i, i+1)
-	return append(steps, course.Step{Verb: course.Do, Nodes: node, Op: op, Args: s.drawArgs(op)})
+	return append(steps, course.Step{Verb: nemesis.Do, Nodes: node, Op: op, Args: s.drawArgs(op)})
 }

@@ -5,6 +5,7 @@ package strike
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -32,11 +33,11 @@ func (s *Search) forbids(op int) bool {
 func (b *stepBuilder) addLastWrites() {
 	const firstOp = 0 // which is usually the write
 	slowFor := b.bounded(b.setup().Timeout.Truncate(time.Millisecond))
-	b.add(course.Step{Verb: course.Stall, Nodes: b.peers, Callback: environment.SlowReader, Ends: true, For: slowFor})
+	b.add(course.Step{Verb: nemesis.Stall, Nodes: b.peers, Callback: environment.SlowReader, Ends: true, For: slowFor})
 	for range 1 + b.Intn(4) {
 		b.addCall(firstOp, b.victim)
 	}
-	b.steps = append(b.steps, course.Step{Verb: course.Wait, Time: wholeMilliseconds(time.Duration(b.Float64() * float64(slowFor)))})
+	b.steps = append(b.steps, course.Step{Verb: nemesis.Wait, Time: wholeMilliseconds(time.Duration(b.Float64() * float64(slowFor)))})
 }
 
 // learnExcuses is called after a run.

@@ -90,7 +90,7 @@ func (s *Search) preferSettings(header course.Header, settings []course.Setting)
 			}
 			s.wayWeights = append(s.wayWeights, weight)
 		}
-		s.world.Choose(header, setting, s.weightedIndex(s.wayWeights))
+		s.world.Harness.Choose(header, setting, s.weightedIndex(s.wayWeights))
 	}
 	return true
 }

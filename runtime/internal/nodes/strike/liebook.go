@@ -5,6 +5,7 @@ package strike
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
@@ -60,7 +61,7 @@ func (s *Search) learnLies(hasPassed bool) {
 	told := map[*lieStats]bool{} // a lie counts once in a run, however many steps tell it
 	for i := range s.Course.Steps {
 		step := &s.Course.Steps[i]
-		if step.Lie == nil || !slices.Contains(s.world.Tally.Lies, step.Lie) {
+		if step.Lie == nil || !slices.Contains(s.world.Tally.Liars.Lies, step.Lie) {
 			continue
 		}
 		if l := b.byKey[keyOf(step)]; l != nil && !told[l] {
@@ -81,9 +82,9 @@ func (s *Search) learnFields(spec *environment.Spec) {
 	}
 	const perOrigin = 3
 	b := &s.lies
-	catalog := &s.world.Catalog
+	catalog := &s.world.Learned.Catalog
 	learned := map[origin]int{}
-	known := s.world.Known()
+	known := s.world.Liars.Known()
 	first := s.Intn(len(known) + 1)
 	for i := range known {
 		k := &known[(first+i)%len(known)]
@@ -93,7 +94,7 @@ func (s *Search) learnFields(spec *environment.Spec) {
 		}
 		learned[origin{k.Kind, k.Sender}]++
 		b.samples[k.Kind]++
-		for _, verb := range []course.Verb{course.Withhold, course.Replay, course.Forward, course.Impersonate} {
+		for _, verb := range []nemesis.Verb{nemesis.Withhold, nemesis.Replay, nemesis.Forward, nemesis.Impersonate} {
 			b.add(lieKey{Verb: verb, kind: k.Kind}, nil)
 		}
 		if k.Content != nil {
@@ -103,7 +104,7 @@ func (s *Search) learnFields(spec *environment.Spec) {
 	if len(learned) == 0 {
 		return
 	}
-	b.add(lieKey{Verb: course.Withhold}, nil) // withhold everything
+	b.add(lieKey{Verb: nemesis.Withhold}, nil) // withhold everything
 	for _, f := range catalog.Fields {
 		for _, edit := range f.Edits {
 			b.add(lieKey{edit, f.Kind, f.Path}, f)
@@ -133,15 +134,15 @@ func (s *Search) mayTell(l *lieStats, spec *environment.Spec) bool {
 	if spec.Faults&step.Needs(spec.Nodes) == 0 || s.model != nil && !slices.Contains(s.model.lies, l.lieKey) {
 		return false
 	}
-	if s.world.MayNameOthers(spec) || s.model != nil {
+	if s.world.Liars.MayNameOthers(spec) || s.model != nil {
 		return true
 	}
 	switch {
-	case l.Verb == course.Forward:
-		return spec.IsSigned() || !s.world.Catalog.HoldsSender(l.kind, "")
-	case l.Verb == course.Change:
-		return !l.of.NamesSender && !(l.of.IsStruct && s.world.Catalog.HoldsSender(l.kind, l.field))
-	case l.Verb == course.Omit: // protobuf reads a missing number as 0, which is a node too
+	case l.Verb == nemesis.Forward:
+		return spec.IsSigned() || !s.world.Learned.Catalog.HoldsSender(l.kind, "")
+	case l.Verb == nemesis.Change:
+		return !l.of.NamesSender && !(l.of.IsStruct && s.world.Learned.Catalog.HoldsSender(l.kind, l.field))
+	case l.Verb == nemesis.Omit: // protobuf reads a missing number as 0, which is a node too
 		return !l.of.NamesSender || !l.of.IsNumber
 	}
 	return true

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
@@ -78,11 +79,11 @@ func (s *Search) drawTactic(weights []float64) tactic {
 	onlyRenews := t[0].bringsOldParts() && s.chance(renewingShare)
 	fitting := make([]float64, len(weights))
 	for i, l := range b.all {
-		if l.kind == t[0].kind && l.Verb != course.Withhold && !slices.Contains(t, l) && (!onlyRenews || l.renews(t[0])) {
+		if l.kind == t[0].kind && l.Verb != nemesis.Withhold && !slices.Contains(t, l) && (!onlyRenews || l.renews(t[0])) {
 			fitting[i] = weights[i]
 		}
 	}
-	if i := s.weightedIndex(fitting); fitting[i] > 0 && t[0].Verb != course.Withhold {
+	if i := s.weightedIndex(fitting); fitting[i] > 0 && t[0].Verb != nemesis.Withhold {
 		t = append(slices.Clip(t), b.all[i])
 	}
 	return t
@@ -93,7 +94,7 @@ func (l *lieStats) bringsOldParts() bool {
 	return l.isResend() || l.To == scenario.ToEarlier && l.of.IsStruct
 }
 
-func (l *lieStats) isResend() bool { return l.Verb == course.Replay || l.Verb == course.Forward }
+func (l *lieStats) isResend() bool { return l.Verb == nemesis.Replay || l.Verb == nemesis.Forward }
 
 // renews reports whether a lie can give a number in the old parts of another lie its current value. An old message is
 // mostly rejected for its round alone.
@@ -178,8 +179,8 @@ func (s *Search) appendTactic(steps []course.Step, liars course.Set) []course.St
 			step.For = span
 		}
 		switch {
-		case step.To == 0 || !s.allows(&step) || l.Verb == course.Impersonate && step.Lie.As == "":
-		case s.world.InForce(&step) >= mostInForce: // it cannot act, or has made nonsense of the field already
+		case step.To == 0 || !s.allows(&step) || l.Verb == nemesis.Impersonate && step.Lie.As == "":
+		case s.world.Liars.InForce(&step) >= mostInForce: // it cannot act, or has made nonsense of the field already
 		case l.isResend():
 			resends = append(resends, step)
 		default:
@@ -198,7 +199,7 @@ func (s *Search) drawDetails(l *lieStats, others course.Set) *scenario.Lie {
 	switch {
 	case l.To == scenario.ToEarlier, l.isResend():
 		lie.Nth = int(s.logUniform(1, oneOf(s.random, 3.0, mostEarlier)))
-	case l.Verb == course.Impersonate:
+	case l.Verb == nemesis.Impersonate:
 		lie.As = s.oneNodeOf(others).String()
 	}
 	return lie

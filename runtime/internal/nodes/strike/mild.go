@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -16,7 +17,7 @@ import (
 // planMild lets some new runs be mild, if the harness makes use of that.
 func (s *Search) planMild(bounds environment.Mild) {
 	r := &s.run
-	if !s.world.AsksMild || r.outage.lasts > 0 || !s.chance(mildShare) {
+	if !s.world.Learned.AsksMild || r.outage.lasts > 0 || !s.chance(mildShare) {
 		return
 	}
 	r.isMild = true
@@ -38,7 +39,7 @@ func (s *Search) planMild(bounds environment.Mild) {
 func (s *Search) appendMild(steps []course.Step) []course.Step {
 	r := &s.run
 	s.mildTasks = s.world.Tally.Tasks
-	hasMessages := s.world.InFlight() > 0
+	hasMessages := s.world.Network.InFlight() > 0
 	if len(r.faultsAt) > 0 && s.world.Tally.Tasks >= r.faultsAt[0] && hasMessages {
 		fault := s.drawBriefFault()
 		bounds := s.world.Spec().Mild
@@ -63,7 +64,7 @@ func (s *Search) appendMild(steps []course.Step) []course.Step {
 	if !hasMessages {
 		wait = time.Duration(s.logUniform(float64(wait), float64(s.setup().Timeout)))
 	}
-	return append(steps, course.Step{Verb: course.Wait, Time: wholeMilliseconds(wait)})
+	return append(steps, course.Step{Verb: nemesis.Wait, Time: wholeMilliseconds(wait)})
 }
 
 // drawBriefFault returns a fault of a link on which a message waits, or of its receiver.
@@ -71,7 +72,7 @@ func (s *Search) drawBriefFault() (fault course.Step) {
 	links := 0
 	for from := range s.setup().Nodes {
 		for to := range s.setup().Nodes {
-			if from == to || s.world.Waiting(from, to) == 0 {
+			if from == to || s.world.Network.Waiting(from, to) == 0 {
 				continue
 			}
 			links++
@@ -83,13 +84,13 @@ func (s *Search) drawBriefFault() (fault course.Step) {
 	if links == 0 {
 		return fault
 	}
-	fault.Verb = oneOf(s.random, course.Lose, course.Lose, course.Lose, course.Duplicate, course.Postpone, course.Hold,
-		course.Partition, course.Pause, course.Kill, course.Reset)
-	if fault.Verb == course.Pause || fault.Verb == course.Kill {
+	fault.Verb = oneOf(s.random, nemesis.Lose, nemesis.Lose, nemesis.Lose, nemesis.Duplicate, nemesis.Postpone, nemesis.Hold,
+		nemesis.Partition, nemesis.Pause, nemesis.Kill, nemesis.Reset)
+	if fault.Verb == nemesis.Pause || fault.Verb == nemesis.Kill {
 		fault.Nodes = fault.To
 		fault.To = 0
 	}
-	if fault.Verb == course.Kill {
+	if fault.Verb == nemesis.Kill {
 		fault.Crash.Loses = course.LosesNothing
 	}
 	if lasts(&fault) {

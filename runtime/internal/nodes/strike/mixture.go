@@ -2,7 +2,10 @@
 
 package strike
 
-import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
+import (
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
 
 // A mixture says how a run draws its random steps. Each run has its own mixture, as in swarm testing: a run that lacks
 // some kinds of step and has many of another kind reaches states that an average run never does.
@@ -93,14 +96,14 @@ func (s *Search) drawMixture(strikes float64) mixture {
 		}
 	}
 	m.cumulative = s.drawWeights(style)
-	if s.world.HasConns && s.chance(resetShare) {
+	if s.world.Learned.HasConns && s.chance(resetShare) {
 		m.resetChance = s.logUniform(0.005, 0.1)
 	}
 	if s.world.Scheduler != nil && s.chance(delayingShare) {
 		m.pointStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes)
-		m.strikesAccesses = s.world.HasAccesses && s.chance(accessShare)
+		m.strikesAccesses = s.world.Places.HasAccesses && s.chance(accessShare)
 	}
-	if len(s.world.Callbacks) > 0 && s.chance(delayingShare) {
+	if len(s.world.Places.Callbacks) > 0 && s.chance(delayingShare) {
 		m.callbackStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes/4)
 	}
 	return m
@@ -109,7 +112,7 @@ func (s *Search) drawMixture(strikes float64) mixture {
 // drawWeights returns the cumulative weights of a mixture. Most kinds of step get a random factor beside the style's,
 // which may be 0 and so leave the kind out of the run.
 func (s *Search) drawWeights(style style) []float64 {
-	kinds := s.world.Format.Kinds
+	kinds := s.world.Harness.Layout.Kinds
 	randomFactor := func() float64 { return oneOf(s.random, 0, 0.25, 1, 4) }
 	callFactor := s.logUniform(0.3, 2)
 	opShare := oneOf(s.random, 0.25, 0.5, 1, 1) // the share of the operations that the run calls
@@ -119,13 +122,13 @@ func (s *Search) drawWeights(style style) []float64 {
 	for i, kind := range kinds {
 		weight := float64(kind.Weight)
 		switch course.VerbOf(i) {
-		case course.Wait: // a wait delivers all messages, so a run that orders them itself needs fewer waits
+		case nemesis.Wait: // a wait delivers all messages, so a run that orders them itself needs fewer waits
 			sum += 3 * weight / (1 + 4*style.ordering)
-		case course.Advance, course.Deliver:
+		case nemesis.Advance, nemesis.Deliver:
 			sum += weight * style.ordering * randomFactor()
-		case course.Release, course.Heal, course.Resume, course.Start: // never left out, so that faults can end
+		case nemesis.Release, nemesis.Heal, nemesis.Resume, nemesis.Start: // never left out, so that faults can end
 			sum += weight * style.repairs * max(randomFactor(), 0.25)
-		case course.Do:
+		case nemesis.Do:
 			if s.chance(opShare) {
 				sum += weight * callFactor / opShare // the remaining operations make up for the omitted operations
 			}
@@ -135,7 +138,7 @@ func (s *Search) drawWeights(style style) []float64 {
 		cumulative = append(cumulative, sum)
 	}
 	switch {
-	case len(s.world.Callbacks) > 0:
+	case len(s.world.Places.Callbacks) > 0:
 		sum += callbackWeight * oneOf(s.random, 0, 0.25, 1, 2)
 	case s.world.Scheduler != nil:
 		sum += diskWeight * style.faults * randomFactor()

@@ -5,6 +5,7 @@ package strike
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -37,7 +38,7 @@ func (s *Search) drawPart() part {
 	onPeer := s.chance(0.3)
 	switch s.Intn(20) {
 	case 0, 1, 2, 3:
-		if n := len(s.world.Callbacks); n > 0 {
+		if n := len(s.world.Places.Callbacks); n > 0 {
 			return part{callbackPart, s.Intn(n), onPeer}
 		}
 		return part{kind: delayPart}
@@ -126,8 +127,8 @@ func (b *stepBuilder) addPart(p part, isAtVisit bool) {
 			b.addCall(p.which, node)
 		}
 	case callbackPart:
-		at := b.world.Callbacks[p.which]
-		step := b.callbackFault(b.drawCallbackVerb(at, course.Stall), at.Callback, node)
+		at := b.world.Places.Callbacks[p.which]
+		step := b.callbackFault(b.drawCallbackVerb(at, nemesis.Stall), at.Callback, node)
 		step.AtVisit = isAtVisit && !p.peer
 		b.add(step)
 	case stragglerPart:
@@ -135,8 +136,8 @@ func (b *stepBuilder) addPart(p part, isAtVisit bool) {
 	case timerPart:
 		b.addSequel(fireTimer, 0)
 	case delayPart:
-		if isAtVisit && b.world.Suits(course.Delay) {
-			b.interrupt(action{interruption: course.Delay})
+		if isAtVisit && b.world.Suits(nemesis.Delay) {
+			b.interrupt(action{interruption: nemesis.Delay})
 		}
 	}
 }

@@ -3,8 +3,10 @@
 package strike
 
 import (
+	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -40,7 +42,7 @@ func (s *Search) drawPace(spec *environment.Spec) course.Pace {
 	if spec.Goroutines {
 		slowShare = goroutinesSlowShare
 		pace.Preempt = oneOf(s.random, 0, 0, 5, 25, 60)
-		pace.Everywhere = pace.Preempt > 0 && s.world.HasAccesses && s.chance(accessShare)
+		pace.Everywhere = pace.Preempt > 0 && s.world.Places.HasAccesses && s.chance(accessShare)
 	}
 	if s.chance(slowShare) {
 		latencies := s.logUniform(0.05, 1)
@@ -51,7 +53,7 @@ func (s *Search) drawPace(spec *environment.Spec) course.Pace {
 
 // Delays reports whether the run strikes at statements.
 func (s *Search) Delays() bool {
-	return s.run.pointStrikes > 0 && s.Watches() && s.setup().Faults&course.Pauses != 0
+	return s.run.pointStrikes > 0 && s.Watches() && s.setup().Faults&nemesis.Pauses != 0
 }
 
 // Pass learns that a node passes a place, and decides whether to strike there.
@@ -72,7 +74,7 @@ func (s *Search) Pass(at *environment.Place, node int) {
 	}
 	s.strikeSteps = s.appendAction(s.strikeSteps[:0], s.actionAt(at), victim{node: node, afterTrigger: true})
 	if len(s.strikeSteps) > 0 {
-		s.world.StrikeAt(at, node, s.strikeSteps)
+		s.world.Triggers.StrikeAt(at, node, s.strikeSteps)
 	}
 }
 
@@ -87,9 +89,9 @@ func (s *Search) actionAt(at *environment.Place) action {
 		a.sent = untouched
 		a.fault = noFault
 	}
-	a.interruption = course.Delay
+	a.interruption = nemesis.Delay
 	if isCallback {
-		a.interruption = s.drawCallbackVerb(at, course.Delay, course.Stall)
+		a.interruption = s.drawCallbackVerb(at, nemesis.Delay, nemesis.Stall)
 		a.callback = at.Callback
 	}
 	if op, ok := s.currentOp(); ok && s.chance(0.3) { // two calls of one operation are the likeliest to race
@@ -100,52 +102,65 @@ func (s *Search) actionAt(at *environment.Place) action {
 }
 
 // drawCallbackVerb returns one of the verbs that make a callback wait, or else one that the callback also allows.
-func (s *Search) drawCallbackVerb(at *environment.Place, waits ...course.Verb) course.Verb {
+func (s *Search) drawCallbackVerb(at *environment.Place, waits ...nemesis.Verb) nemesis.Verb {
 	switch {
 	case at.MayFail && s.chance(0.5):
-		return course.Fail
+		return nemesis.Fail
 	case at.MayWait:
 		return oneOf(s.random, waits...)
 	}
-	return course.Stall
+	return nemesis.Stall
 }
 
 // callbackFault returns a fault of a callback that lasts for a while.
-func (s *Search) callbackFault(verb course.Verb, callback string, nodes course.Set) course.Step {
+func (s *Search) callbackFault(verb nemesis.Verb, callback string, nodes course.Set) course.Step {
 	return course.Step{Verb: verb, Nodes: nodes, Callback: callback, Ends: true, For: s.drawSpan(leastStall)}
 }
 
 // anyCallbackFault is callbackFault for a random callback. There has to be one.
 func (s *Search) anyCallbackFault(nodes course.Set) course.Step {
-	at := oneOf(s.random, s.world.Callbacks...)
-	return s.callbackFault(s.drawCallbackVerb(at, course.Stall), at.Callback, nodes)
+	at := oneOf(s.random, s.world.Places.Callbacks...)
+	return s.callbackFault(s.drawCallbackVerb(at, nemesis.Stall), at.Callback, nodes)
 }
 
-// drawTrouble returns a fault of a callback or of a disk.
+// drawTrouble returns a fault that a node meets when it makes a call, as of a callback or a disk.
 func (s *Search) drawTrouble() course.Step {
 	node := s.oneNodeOf(course.AllOf(s.setup().Nodes))
-	hasFiles := len(s.world.Files) > 0 || s.world.HasDirs
+	hasFiles := len(s.world.Learned.Files) > 0 || s.world.Learned.HasDirs
 	// Without goroutines, a slow disk is little more than a pause.
 	hasDiskFaults := hasFiles && s.setup().Goroutines
-	switch {
-	case len(s.world.Callbacks) > 0 && (!hasDiskFaults || s.chance(0.7)):
+	others := slices.Collect(s.otherTroubles)
+	if len(s.world.Places.Callbacks) > 0 && (!hasDiskFaults && len(others) == 0 || s.chance(0.7)) {
 		return s.anyCallbackFault(node)
-	case !hasDiskFaults:
-		return course.Step{Verb: course.Nothing}
-	case s.world.HasDirs && s.setup().Faults&course.DiskErrors != 0 && s.chance(0.5):
-		return course.Step{Verb: course.FailDisk, Nodes: node, Ends: true, For: s.drawSpan(leastStall)}
 	}
-	return course.Step{Verb: course.SlowDisk, Nodes: node, By: s.drawDelay(), Ends: true, For: s.drawSpan(leastSpan)}
+	for _, v := range others {
+		if s.chance(v.Row().Share) {
+			return course.Step{Verb: v, Nodes: node, Ends: true, For: s.drawSpan(leastStall)}
+		}
+	}
+	if !hasDiskFaults {
+		return course.Step{Verb: nemesis.Nothing}
+	}
+	return course.Step{Verb: nemesis.SlowDisk, Nodes: node, By: s.drawDelay(), Ends: true, For: s.drawSpan(leastSpan)}
+}
+
+// otherTroubles yields the faults that the table gives a share, as far as the harness allows them and could notice them.
+func (s *Search) otherTroubles(yield func(nemesis.Verb) bool) {
+	for v := range nemesis.Verbs {
+		if row := v.Row(); row.Share > 0 && s.setup().Faults&row.Needs != 0 && s.world.Suits(v) && !yield(v) {
+			return
+		}
+	}
 }
 
 // varyLoss sometimes lets a power cut treat the files of a node differently.
 func (s *Search) varyLoss(c *course.Crash) {
-	hasSeveralFiles := len(s.world.Files) > 1
+	hasSeveralFiles := len(s.world.Learned.Files) > 1
 	switch {
 	case c.Loses == course.LosesNothing:
 	case hasSeveralFiles && s.chance(0.3):
-		c.File = oneOf(s.random, s.world.Files...)
-	case (hasSeveralFiles || s.world.HasDirs) && s.chance(0.4), s.chance(0.1):
+		c.File = oneOf(s.random, s.world.Learned.Files...)
+	case (hasSeveralFiles || s.world.Learned.HasDirs) && s.chance(0.4), s.chance(0.1):
 		c.Loses = course.LosesSome
 	}
 }

@@ -5,6 +5,7 @@ package strike
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -18,7 +19,7 @@ type model struct {
 	pace     course.Pace
 	places   []string // that its triggers name
 	lies     []lieKey
-	verbs    [course.Verbs]bool
+	verbs    [nemesis.Verbs]bool
 	ops      [course.MaxOps]bool
 }
 
@@ -28,7 +29,7 @@ type model struct {
 func NewLike(w *environment.World, c *course.Course, steps int) *Search {
 	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains,climbs", Length: steps})
 	s.model = &model{settings: c.Settings, away: c.Away, pace: c.Pace}
-	s.model.verbs[course.Wait] = true
+	s.model.verbs[nemesis.Wait] = true
 	for _, taken := range c.Steps {
 		s.model.verbs[taken.Verb] = true
 		if taken.Trigger.InCode {
@@ -37,11 +38,11 @@ func NewLike(w *environment.World, c *course.Course, steps int) *Search {
 		if taken.Verb.IsLie() {
 			s.model.lies = append(s.model.lies, keyOf(&taken))
 		}
-		if taken.Verb == course.Do {
+		if taken.Verb == nemesis.Do {
 			s.model.ops[taken.Op] = true
 		}
 	}
-	for i, topic := range w.States.Topics {
+	for i, topic := range w.Learned.States.Topics {
 		awaitsTopic := func(taken course.Step) bool { return taken.Trigger.Name == topic.Name }
 		if !slices.ContainsFunc(c.Steps, awaitsTopic) {
 			s.topics[i].weight = 0
@@ -55,7 +56,7 @@ func (m *model) has(s *course.Step) bool {
 	if m == nil {
 		return true
 	}
-	return m.verbs[s.Verb] && (s.Verb != course.Do || m.ops[s.Op])
+	return m.verbs[s.Verb] && (s.Verb != nemesis.Do || m.ops[s.Op])
 }
 
 // awaits reports whether the failing course has a trigger at a place. A nil model has every trigger.

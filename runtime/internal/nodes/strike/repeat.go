@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -59,7 +60,7 @@ func (s *Search) editCourse() {
 	for range 1 + s.Intn(3) {
 		from := s.Intn(len(c.Steps) + 1)
 		to := min(from+1+s.Intn(len(c.Steps)/4+1), len(c.Steps))
-		kept := slices.DeleteFunc(c.Steps[from:to], func(t course.Step) bool { return !t.IsCue() || t.Verb == course.Wait && s.chance(0.5) })
+		kept := slices.DeleteFunc(c.Steps[from:to], func(t course.Step) bool { return !t.IsCue() || t.Verb == nemesis.Wait && s.chance(0.5) })
 		c.Steps = slices.Delete(c.Steps, from+len(kept), to)
 	}
 }
@@ -67,7 +68,7 @@ func (s *Search) editCourse() {
 // redrawSettings gives two settings of the course new values, unless its steps might then mean something else.
 func (s *Search) redrawSettings() {
 	c := &s.Course
-	before, err := s.world.SpecWith(c.Settings)
+	before, err := s.world.Harness.SpecWith(c.Settings)
 	if err != nil || len(before.Settings) == 0 { // the run reports the error
 		return
 	}
@@ -75,11 +76,11 @@ func (s *Search) redrawSettings() {
 	for range 2 {
 		setting := oneOf(s.random, before.Settings...)
 		i := slices.IndexFunc(settings, func(c scenario.Choice) bool { return c.Name == setting.Name })
-		if _, isFixed := s.world.FixedValue(setting); !isFixed && i >= 0 {
+		if _, isFixed := s.world.Harness.FixedValue(setting); !isFixed && i >= 0 {
 			settings[i].Value = oneOf(s.random, setting.Values...)
 		}
 	}
-	if after, err := s.world.SpecWith(settings); err == nil && differOnlyInSettings(before.Setup, after.Setup) {
+	if after, err := s.world.Harness.SpecWith(settings); err == nil && differOnlyInSettings(before.Setup, after.Setup) {
 		c.Settings = after.Choices()
 	}
 }
@@ -116,10 +117,10 @@ func (s *Search) queueRepetition(v victim) bool {
 	hasSameSettings := slices.Equal(w.course.Settings, s.Course.Settings)
 	var it course.Set
 	for i, t := range w.course.Steps {
-		if t.Verb == course.When {
+		if t.Verb == nemesis.When {
 			it = t.Nodes
 		}
-		if i < w.since || t.Verb == course.When || s.chance(omitted) {
+		if i < w.since || t.Verb == nemesis.When || s.chance(omitted) {
 			continue
 		}
 		t.Resolve(it, course.AllOf(setup.Nodes))
@@ -130,14 +131,14 @@ func (s *Search) queueRepetition(v victim) bool {
 		if t.AtVisit {
 			t.Nodes, t.NodesAre = 0, course.It
 		}
-		isLateDelay := t.Verb == course.Delay && !t.AtVisit
+		isLateDelay := t.Verb == nemesis.Delay && !t.AtVisit
 		if !lacksNodes && !isLateDelay && (hasSameSettings || s.suits(&t)) {
 			r.queued = append(r.queued, t)
 		}
 	}
 	if r.varies {
 		r.varies = false
-		added := []course.Step{{Verb: course.Nothing}, {Verb: course.Wait, Time: wholeMilliseconds(time.Duration(1+s.Intn(3)) * s.world.Latency())}}
+		added := []course.Step{{Verb: nemesis.Nothing}, {Verb: nemesis.Wait, Time: wholeMilliseconds(time.Duration(1+s.Intn(3)) * s.world.Latency())}}
 		at := s.Intn(len(r.queued) + 1)
 		if at == 0 && len(r.queued) > 0 && r.queued[0].AtVisit {
 			at = 1
@@ -155,7 +156,7 @@ func (s *Search) queueRepetition(v victim) bool {
 // suits reports whether the current settings allow a step that was drawn under others.
 func (s *Search) suits(t *course.Step) bool {
 	ops := s.setup().Ops
-	lacksCall := t.Verb == course.Do && (t.Op >= len(ops) || t.Args >= ops[t.Op].Combinations())
+	lacksCall := t.Verb == nemesis.Do && (t.Op >= len(ops) || t.Args >= ops[t.Op].Combinations())
 	return !lacksCall && !t.Verb.IsLie() && s.allows(t)
 }
 
@@ -164,7 +165,7 @@ func (s *Search) appendQueued(steps []course.Step, v victim) []course.Step {
 	r := &s.run
 	next := r.queued[0]
 	r.queued = r.queued[1:]
-	if next.Verb == course.Nothing {
+	if next.Verb == nemesis.Nothing {
 		return s.appendStrike(steps, v)
 	}
 	return append(steps, next)

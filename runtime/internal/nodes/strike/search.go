@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
-	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -43,7 +44,7 @@ type Search struct {
 	used            []choice // a buffer that ascents reuse
 
 	Course      course.Course // of the latest run
-	run         run
+	run         current
 	strikeSteps []course.Step // a buffer that strikeAt reuses
 	wayWeights  []float64     // a buffer that chooseWay reuses
 }
@@ -68,8 +69,8 @@ type mechanisms struct {
 	shortcuts   bool // most runs that do not pass the last stage get no recovery
 }
 
-// A run is what the search has chosen for the current run.
-type run struct {
+// A current has what the search has chosen for the current run.
+type current struct {
 	mixture
 	ascent
 	length     int                        // the recovery begins after this many tasks, that is, calls of a node
@@ -123,9 +124,9 @@ func New(w *environment.World, config wire.Config) *Search {
 	if has("climbs") && config.Steer == wire.SteerOn {
 		s.planClimbs()
 	}
-	s.knowledge = newKnowledge(w.States, s.stateGoal)
-	for _, round := range w.States.Named(roundTopic) {
-		if w.MayHaveLiars { // each round is a state of its own, but is no reason for other strikes
+	s.knowledge = newKnowledge(w.Learned.States, s.stateGoal)
+	for _, round := range w.Learned.States.Named(roundTopic) {
+		if w.Harness.MayHaveLiars { // each round is a state of its own, but is no reason for other strikes
 			s.topics[round.Index].weight /= mostStatesPerRun
 		}
 	}
@@ -145,7 +146,7 @@ func (s *Search) planClimbs() {
 	}
 	hasSuspicion := slices.ContainsFunc(s.climbs, func(c *climb) bool { return c != nil })
 	probe.Run{}.Seek(goal)
-	topics := slices.DeleteFunc(slices.Clone(s.world.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
+	topics := slices.DeleteFunc(slices.Clone(s.world.Learned.States.Topics), func(t *states.Topic) bool { return t.Goal != goal })
 	hasOnlyCovers := !slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Kind != states.Place })
 	hasGroup := slices.ContainsFunc(topics, func(t *states.Topic) bool { return t.Item != nil })
 	switch {
@@ -166,13 +167,13 @@ func (s *Search) seeksStates() bool { return s.stateGoal != "" && s.stateGoal !=
 func (s *Search) hasGoal() bool { return s.config.Goal != "" && s.config.Goal != probe.ChangeGoal }
 
 // Run draws and plays a run. The error is a mistake of the harness.
-func (s *Search) Run() (*sim.Violation, error) {
+func (s *Search) Run() (*run.Failure, error) {
 	s.drawn++
 	c := s.chooseClimb()
 	if c == nil && s.hasBudget() {
 		return s.runOfKind(s.chooseKind())
 	}
-	s.run = run{mixture: s.drawMixture(strikingShare)}
+	s.run = current{mixture: s.drawMixture(strikingShare)}
 	if c == nil {
 		return s.playFrom(s.hasWays() && s.chance(aimedShare))
 	}
@@ -183,7 +184,7 @@ func (s *Search) Run() (*sim.Violation, error) {
 }
 
 // playFrom plays a run that has its mixture, from a way or else from the start.
-func (s *Search) playFrom(usesWay bool) (*sim.Violation, error) {
+func (s *Search) playFrom(usesWay bool) (*run.Failure, error) {
 	if usesWay {
 		s.follow(s.chooseWay())
 	} else if err := s.begin(); err != nil {
@@ -193,13 +194,13 @@ func (s *Search) playFrom(usesWay bool) (*sim.Violation, error) {
 }
 
 // Adopt plays a course from the corpus as it is, and learns the ways to its states.
-func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
-	s.run = run{mixture: s.drawMixture(strikingShare), ended: true}
+func (s *Search) Adopt(c *course.Course) (*run.Failure, error) {
+	s.run = current{mixture: s.drawMixture(strikingShare), ended: true}
 	s.setCourse(c)
 	return s.play()
 }
 
-func (s *Search) play() (*sim.Violation, error) {
+func (s *Search) play() (*run.Failure, error) {
 	s.beginRun()
 	s.beginClimbs()
 	defer s.endClimbs()
@@ -247,7 +248,7 @@ func (s *Search) begin() error {
 	c := course.Course{Seed: uint64(s.Intn(seeds)), Away: header.Away(&spec.Setup)}
 	c.Settings = spec.Choices()
 	for i, setting := range spec.Settings {
-		if _, isFixed := s.world.FixedValue(setting); !isFixed && !setting.IsInBytes() {
+		if _, isFixed := s.world.Harness.FixedValue(setting); !isFixed && !setting.IsInBytes() {
 			c.Settings[i].Value = setting.Values[int(c.Seed)%len(setting.Values)]
 		}
 	}
@@ -262,7 +263,7 @@ func (s *Search) begin() error {
 	s.planOutage(&spec.Setup)
 	s.planSilence(spec)
 	if s.model != nil { // its settings may differ from those of the header
-		if spec, err = s.world.SpecWith(c.Settings); err != nil {
+		if spec, err = s.world.Harness.SpecWith(c.Settings); err != nil {
 			return err
 		}
 	}
@@ -276,11 +277,11 @@ func (s *Search) begin() error {
 
 // drawSettings returns a header with random settings, and the harness with those.
 func (s *Search) drawSettings() (course.Header, *environment.Spec, error) {
-	header := make(course.Header, s.world.Format.Config)
+	header := s.world.Harness.HeaderOf(nil)
 	s.Fill(header) // with random bytes
-	spec, err := s.world.SpecOf(header)
+	spec, err := s.world.Harness.SpecOf(header)
 	if err == nil && s.preferSettings(header, spec.Settings) {
-		spec, err = s.world.SpecOf(header)
+		spec, err = s.world.Harness.SpecOf(header)
 	}
 	return header, spec, err
 }
@@ -334,7 +335,7 @@ func (s *Search) Next() {
 		return
 	}
 	if s.isLongEnough() {
-		c.Steps = append(c.Steps, course.Step{Verb: course.Heal}) // or else the recovery would wait for the faults to end
+		c.Steps = append(c.Steps, course.Step{Verb: nemesis.Heal}) // or else the recovery would wait for the faults to end
 		c.Steps = s.appendCalm(c.Steps)
 		s.run.ended = true
 		return

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/sim"
 )
 
 // This file draws the random steps of a run, with the weights of the run's mixture; see mixture.go.
@@ -23,7 +23,7 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 	var next course.Step
 	if s.run.resetChance > 0 && s.chance(s.run.resetChance) {
 		b := s.newBuilder(steps, s.randomVictim())
-		b.addLinks(course.Step{Verb: course.Reset, Nodes: b.victim, To: b.peer})
+		b.addLinks(course.Step{Verb: nemesis.Reset, Nodes: b.victim, To: b.peer})
 		return b.steps
 	}
 	switch choice {
@@ -46,11 +46,11 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 // between a write and its sync, and later a power cut of the same node, which the mixture seldom draws together.
 func (s *Search) appendDoubleCrash(steps []course.Step) []course.Step {
 	const killShare, cutChance = 0.05, 0.1 // of the runs, and at each step
-	if !s.world.TrustsRecords || s.run.isMild {
+	if !s.world.Learned.TrustsRecords || s.run.isMild {
 		return steps
 	}
-	next := course.Step{Verb: course.Kill}
-	switch exposed := s.world.Exposed(); {
+	next := course.Step{Verb: nemesis.Kill}
+	switch exposed := s.world.Processes.Exposed(); {
 	case len(steps) == 0 && s.chance(killShare):
 		next.Nodes = s.oneNodeOf(course.AllOf(s.setup().Nodes))
 		next.Crash = course.Crash{Restart: true, Loses: course.LosesNothing, Before: course.Sync, Nth: oneOf(s.random, 1, 1, 2, 3)}
@@ -67,20 +67,20 @@ func (s *Search) appendDoubleCrash(steps []course.Step) []course.Step {
 // drawEvent decodes an event of a kind from random bytes, and adapts its step to the mixture.
 func (s *Search) drawEvent(kind int) course.Step {
 	bits := s.RNG.Next()
-	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
-	if next.Verb == course.Kill {
+	next := s.world.Harness.Decode(course.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
+	if next.Verb == nemesis.Kill {
 		s.varyLoss(&next.Crash)
 	}
 	switch {
-	case next.Verb == course.Do:
+	case next.Verb == nemesis.Do:
 		next.Args = s.drawArgs(next.Op)
 		next.Nodes = s.aim(next.Op, next.Nodes)
 		if next.Nodes == 0 {
-			next.Verb = course.Nothing
+			next.Verb = nemesis.Nothing
 		}
-	case next.Verb == course.Wait && s.run.hasty:
+	case next.Verb == nemesis.Wait && s.run.hasty:
 		next.Time = min(next.Time, s.timeouts(0.25))
-	case next.Verb == course.Wait:
+	case next.Verb == nemesis.Wait:
 		next.Time = s.orNearTimer(next.Time)
 	case s.run.timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
 		next.Crash.Restart = true
@@ -104,21 +104,21 @@ func (s *Search) drawArgs(op int) int {
 // lasts reports whether a step begins a fault that another step has to end.
 func lasts(s *course.Step) bool {
 	switch s.Verb {
-	case course.Postpone, course.Hold, course.Block, course.Partition, course.Pause:
+	case nemesis.Postpone, nemesis.Hold, nemesis.Block, nemesis.Partition, nemesis.Pause:
 		return true
 	}
-	return s.Verb == course.Kill && !s.Crash.Restart
+	return s.Verb == nemesis.Kill && !s.Crash.Restart
 }
 
 // drawFilter returns a step that holds back or loses one kind of message for a while.
 func (s *Search) drawFilter() course.Step {
 	kinds := s.world.Kinds()
 	if len(kinds) == 0 {
-		return course.Step{Verb: course.Nothing}
+		return course.Step{Verb: nemesis.Nothing}
 	}
 	all := course.AllOf(s.setup().Nodes)
 	return course.Step{
-		Verb:  oneOf(s.random, course.Postpone, course.Lose),
+		Verb:  oneOf(s.random, nemesis.Postpone, nemesis.Lose),
 		Kind:  oneOf(s.random, kinds...),
 		Nodes: oneOf(s.random, all, s.oneNodeOf(all)),
 		To:    oneOf(s.random, all, s.oneNodeOf(all)),
@@ -131,8 +131,8 @@ func (s *Search) drawFilter() course.Step {
 func (s *Search) allows(next *course.Step) bool {
 	setup := s.setup()
 	// No fault affects the link from a node to itself.
-	isLoop := next.Verb != course.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
-	if next.Verb == course.Nothing || isLoop {
+	isLoop := next.Verb != nemesis.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
+	if next.Verb == nemesis.Nothing || isLoop {
 		return false
 	}
 	isTurnedOff := next.Needs(setup.Nodes)&^setup.Faults != 0

@@ -5,6 +5,7 @@ package strike
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -15,8 +16,8 @@ import (
 // it, half of the time that is a copy, which leaves the run as it would have been.
 func (s *Search) appendStraggler(steps []course.Step, setup *course.Setup, from, to course.Set) []course.Step {
 	allows := func(t course.Step) bool { return t.Needs(setup.Nodes)&^setup.Faults == 0 }
-	duplicate := course.Step{Verb: course.Duplicate, Nodes: from, To: to}
-	postpone := course.Step{Verb: course.Postpone, Nodes: from, To: to}
+	duplicate := course.Step{Verb: nemesis.Duplicate, Nodes: from, To: to}
+	postpone := course.Step{Verb: nemesis.Postpone, Nodes: from, To: to}
 	if from == 0 || to == 0 || !allows(postpone) {
 		return steps
 	}
@@ -29,8 +30,8 @@ func (s *Search) appendStraggler(steps []course.Step, setup *course.Setup, from,
 // addStraggler edits the course so that it puts messages aside, and reports whether it has. Node is the likeliest
 // receiver.
 func (s *Search) addStraggler(node int) bool {
-	spec, err := s.world.SpecWith(s.Course.Settings)
-	if err != nil || spec.Faults&course.Reorderings == 0 { // the run reports the error
+	spec, err := s.world.Harness.SpecWith(s.Course.Settings)
+	if err != nil || spec.Faults&nemesis.Reorderings == 0 { // the run reports the error
 		return false
 	}
 	return s.chance(0.5) && s.postponeLoss(&spec.Setup) || s.insertStraggler(&spec.Setup, course.Only(node))
@@ -45,13 +46,13 @@ func (s *Search) postponeLoss(setup *course.Setup) bool {
 	var stragglers []course.Step
 	for i, t := range c.Steps {
 		switch {
-		case t.Verb == course.When:
+		case t.Verb == nemesis.When:
 			it = t.Nodes
-		case t.Verb == course.Lose:
+		case t.Verb == nemesis.Lose:
 			t.Resolve(it, course.AllOf(setup.Nodes))
 			if t.Kind == "" && t.Nodes != 0 && t.To != 0 {
 				losses = append(losses, i)
-				stragglers = append(stragglers, course.Step{Verb: course.Postpone, Nodes: t.Nodes, To: t.To})
+				stragglers = append(stragglers, course.Step{Verb: nemesis.Postpone, Nodes: t.Nodes, To: t.To})
 			}
 		}
 	}
@@ -61,7 +62,7 @@ func (s *Search) postponeLoss(setup *course.Setup) bool {
 	chosen := s.Intn(len(losses))
 	i := losses[chosen]
 	c.Steps[i] = stragglers[chosen]
-	rest := slices.DeleteFunc(c.Steps[i:], func(t course.Step) bool { return t.Verb == course.Heal })
+	rest := slices.DeleteFunc(c.Steps[i:], func(t course.Step) bool { return t.Verb == nemesis.Heal })
 	c.Steps = c.Steps[:i+len(rest)]
 	return true
 }
@@ -71,8 +72,8 @@ func (s *Search) postponeLoss(setup *course.Setup) bool {
 func (s *Search) insertStraggler(setup *course.Setup, to course.Set) bool {
 	c := &s.Course
 	var places []int
-	for i := len(c.Steps) - 1; i > 0 && c.Steps[i].Verb != course.Heal; i-- { // a later heal would release the messages
-		if c.Steps[i].IsCue() && c.Steps[i-1].Verb != course.Wait {
+	for i := len(c.Steps) - 1; i > 0 && c.Steps[i].Verb != nemesis.Heal; i-- { // a later heal would release the messages
+		if c.Steps[i].IsCue() && c.Steps[i-1].Verb != nemesis.Wait {
 			places = append(places, i)
 		}
 	}
@@ -91,9 +92,9 @@ func (s *Search) straggler() *course.Step {
 	}
 	for i, t := range slices.Backward(s.Course.Steps) {
 		switch {
-		case t.Verb == course.Heal, t.Verb == course.Release:
+		case t.Verb == nemesis.Heal, t.Verb == nemesis.Release:
 			return nil
-		case t.Verb == course.Postpone && !t.Ends && t.Nodes != 0 && t.To != 0: // it names its nodes, so a release can too
+		case t.Verb == nemesis.Postpone && !t.Ends && t.Nodes != 0 && t.To != 0: // it names its nodes, so a release can too
 			return &s.Course.Steps[i]
 		}
 	}
@@ -103,7 +104,7 @@ func (s *Search) straggler() *course.Step {
 // appendRelease sometimes appends the step that lets the stragglers arrive.
 func (s *Search) appendRelease(steps []course.Step) []course.Step {
 	if t := s.straggler(); t != nil && s.chance(releaseChance) {
-		return append(steps, course.Step{Verb: course.Release, Nodes: t.Nodes, To: t.To})
+		return append(steps, course.Step{Verb: nemesis.Release, Nodes: t.Nodes, To: t.To})
 	}
 	return steps
 }

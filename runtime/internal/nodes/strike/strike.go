@@ -3,7 +3,7 @@
 package strike
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 )
 
@@ -69,7 +69,7 @@ const repeatChance = 0.8
 
 // repeats reports whether the run repeats an earlier strike, r.repeat, at a state. That has to be the state of the
 // earlier strike. But an annotation such as "max" has a new value at each visit, so there any value will do.
-func (r *run) repeats(at *stateStats) bool {
+func (r *current) repeats(at *stateStats) bool {
 	struck := r.repeat.at
 	if struck != nil && at.Topic.Kind == states.Record {
 		return struck.Topic == at.Topic
@@ -77,7 +77,9 @@ func (r *run) repeats(at *stateStats) bool {
 	return struck == at
 }
 
-func (s *Search) canStrike() bool { return !s.run.ended && !s.isLongEnough() && s.world.CanStrike() }
+func (s *Search) canStrike() bool {
+	return !s.run.ended && !s.isLongEnough() && s.world.Triggers.CanStrike()
+}
 
 // chanceAt returns the chance of a strike at a visit. It divides a budget of strikes among the states by their weights,
 // and spreads a state's share over its visits. So a frequent heartbeat gets no more strikes than an election.
@@ -109,7 +111,7 @@ func (s *Search) creditOperation(at *stateStats) {
 		return
 	}
 	if at.topic.opCredits == nil {
-		at.topic.opCredits = make([]float64, len(s.world.Ops))
+		at.topic.opCredits = make([]float64, len(s.world.Harness.Ops))
 	}
 	at.topic.opCredits[op] += 1 / float64(at.visits)
 }
@@ -117,7 +119,7 @@ func (s *Search) creditOperation(at *stateStats) {
 // currentOp returns the operation that the current step calls, if it is a call.
 func (s *Search) currentOp() (op int, ok bool) {
 	current := s.world.Tally.Events - 1 // the index of the current step; -1 while the nodes first start
-	if current < 0 || s.Course.Steps[current].Verb != course.Do {
+	if current < 0 || s.Course.Steps[current].Verb != nemesis.Do {
 		return 0, false
 	}
 	return s.Course.Steps[current].Op, true
@@ -127,7 +129,7 @@ func (s *Search) currentOp() (op int, ok bool) {
 func (s *Search) strikeAt(at *stateStats, node int, a action) {
 	crashesAtVisit := a.fault == crashAtVisit || a.fault == crashSoon
 	if s.run.pointStrikes > 0 && !crashesAtVisit && s.chance(stateDelayShare) {
-		a.interruption = course.Delay
+		a.interruption = nemesis.Delay
 	}
 	s.strikeSteps = s.strikeSteps[:0]
 	if !s.run.lying.isCalm {
@@ -137,7 +139,7 @@ func (s *Search) strikeAt(at *stateStats, node int, a action) {
 	if len(s.strikeSteps) == 0 {
 		return
 	}
-	s.world.Strike(at.State, node, s.strikeSteps)
+	s.world.Triggers.Strike(at.State, node, s.strikeSteps)
 	at.strikes++
 	s.run.lastStrike = strike{at, a}
 }

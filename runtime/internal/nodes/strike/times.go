@@ -5,6 +5,7 @@ package strike
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -25,7 +26,7 @@ func wholeMilliseconds(d time.Duration) time.Duration {
 // drawTimer returns the duration of a timer that some node has set, from above least up to most, or 0 if there is none.
 func (s *Search) drawTimer(least, most time.Duration) (chosen time.Duration) {
 	candidates := 0
-	for _, d := range &s.world.Timers {
+	for _, d := range &s.world.Learned.Timers {
 		if least < d && d <= most {
 			candidates++
 			if s.Intn(candidates) == 0 {
@@ -112,10 +113,10 @@ func (s *Search) planOutage(setup *course.Setup) {
 // planSilence gives a new run an outage that outlasts a check of silent peers, if the usual faults seldom do. These
 // outages have a budget of their own.
 func (s *Search) planSilence(spec *environment.Spec) {
-	if len(spec.Silences) == 0 || s.model != nil || s.run.outage.lasts > 0 || s.silences.spent > silenceShare*s.silences.tasks {
+	if len(spec.Checks.Silences) == 0 || s.model != nil || s.run.outage.lasts > 0 || s.silences.spent > silenceShare*s.silences.tasks {
 		return
 	}
-	within := oneOf(s.random, spec.Silences...).Within
+	within := oneOf(s.random, spec.Checks.Silences...).Within
 	if within > mostSpan*spec.Timeout/2 {
 		lasts := min(wholeMilliseconds(within+within/4+spec.Timeout), spec.LongestFault)
 		s.run.outage = outage{lasts: lasts, after: s.drawOnset(), isForCheck: true}
@@ -130,14 +131,14 @@ func (s *Search) drawOnset() int {
 // appendCalm sometimes ends a run with the time that makes its nodes healthy, and then calls what they have to accept.
 func (s *Search) appendCalm(steps []course.Step) []course.Step {
 	spec := s.world.Spec()
-	if len(spec.Accepts) == 0 || !s.chance(calmEndShare) {
+	if len(spec.Checks.Accepts) == 0 || !s.chance(calmEndShare) {
 		return steps
 	}
-	check := oneOf(s.random, spec.Accepts...)
+	check := oneOf(s.random, spec.Checks.Accepts...)
 	b := s.newBuilder(steps, s.randomVictim())
-	b.add(course.Step{Verb: course.Start, Nodes: course.AllOf(spec.Nodes)})
-	b.steps = append(b.steps, course.Step{Verb: course.Wait, Time: wholeMilliseconds(check.After + spec.Timeout)})
-	b.add(course.Step{Verb: course.Do, Nodes: s.world.Callees(check.Op), Op: check.Op, Args: s.drawArgs(check.Op)})
+	b.add(course.Step{Verb: nemesis.Start, Nodes: course.AllOf(spec.Nodes)})
+	b.steps = append(b.steps, course.Step{Verb: nemesis.Wait, Time: wholeMilliseconds(check.After + spec.Timeout)})
+	b.add(course.Step{Verb: nemesis.Do, Nodes: s.world.Processes.Callees(check.Op), Op: check.Op, Args: s.drawArgs(check.Op)})
 	return b.steps
 }
 
@@ -186,13 +187,13 @@ func (s *Search) appendOutage(steps []course.Step) []course.Step {
 	o.lasts = 0
 	o.left = 0
 	all := course.AllOf(s.setup().Nodes)
-	return append(steps, course.Step{Verb: course.Heal}, course.Step{Verb: course.Start, Nodes: all})
+	return append(steps, course.Step{Verb: nemesis.Heal}, course.Step{Verb: nemesis.Start, Nodes: all})
 }
 
 // beginOutage appends the fault of an outage. Some outages have none, and only let time pass.
 func (s *Search) beginOutage(steps []course.Step) []course.Step {
 	o := &s.run.outage
-	b := s.newBuilder(append(steps, course.Step{Verb: course.Heal}), s.randomVictim())
+	b := s.newBuilder(append(steps, course.Step{Verb: nemesis.Heal}), s.randomVictim())
 	o.steps = len(b.steps)
 	o.tasks = s.world.Tally.Tasks
 	o.left = o.lasts
@@ -203,7 +204,7 @@ func (s *Search) beginOutage(steps []course.Step) []course.Step {
 	case 1:
 		b.addFault(crash)
 	case 2:
-		b.add(course.Step{Verb: course.Pause, Nodes: b.victim, Ends: true, For: b.duration})
+		b.add(course.Step{Verb: nemesis.Pause, Nodes: b.victim, Ends: true, For: b.duration})
 	case 3: // a duplicate arrives after a window of later messages
 		b.call(s.drawOp(), b.victim)
 		b.addFate(twice)
@@ -226,5 +227,5 @@ func (s *Search) continueOutage(steps []course.Step) []course.Step {
 	}
 	wait = min(wholeMilliseconds(wait), o.left)
 	o.left -= wait
-	return append(b.steps, course.Step{Verb: course.Wait, Time: wait})
+	return append(b.steps, course.Step{Verb: nemesis.Wait, Time: wait})
 }

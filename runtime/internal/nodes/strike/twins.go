@@ -2,7 +2,10 @@
 
 package strike
 
-import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
+import (
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
 
 // This file keeps each faulty node and its twin on different sides of a partition, so that they come to say different
 // things. The sides change with the rounds of the protocol.
@@ -19,7 +22,7 @@ func (s *Search) strikeTwins(at *stateStats, node int) bool {
 	}
 	if at.Topic.Name == roundTopic {
 		r.hasRounds = true
-	} else if len(s.world.States.Named(roundTopic)) > 0 {
+	} else if len(s.world.Learned.States.Named(roundTopic)) > 0 {
 		return false
 	}
 	isDue := s.chance(r.lying.splitChance)
@@ -30,7 +33,7 @@ func (s *Search) strikeTwins(at *stateStats, node int) bool {
 		return false
 	}
 	s.strikeSteps = s.appendSplit(s.strikeSteps[:0])
-	s.world.Strike(at.State, node, s.strikeSteps)
+	s.world.Triggers.Strike(at.State, node, s.strikeSteps)
 	at.strikes++
 	return true
 }
@@ -51,12 +54,12 @@ func (s *Search) appendSplit(steps []course.Step) []course.Step {
 		side = s.run.side ^ setup.Faulty
 	}
 	s.run.side = side
-	split := course.Step{Verb: course.Partition, Nodes: side, To: all &^ side, Ends: true, For: setup.LongestFault}
+	split := course.Step{Verb: nemesis.Partition, Nodes: side, To: all &^ side, Ends: true, For: setup.LongestFault}
 	if setup.Twins == 0 || !s.allows(&split) {
 		return steps
 	}
 	if len(steps) > 0 || s.world.Tally.Events > 0 {
-		steps = append(steps, course.Step{Verb: course.Heal})
+		steps = append(steps, course.Step{Verb: nemesis.Heal})
 	}
 	if !swaps && s.chance(unsplitShare) {
 		return steps

@@ -52,7 +52,7 @@ func (s *Search) keepWay(to *stateStats) {
 	if !isShortest && !s.chance(replaceShare) {
 		return
 	}
-	course, ok := s.world.CourseSoFar()
+	course, ok := s.world.Triggers.CourseSoFar()
 	if !ok {
 		return
 	}
@@ -144,6 +144,6 @@ func (s *Search) arrive(at *stateStats, node int) {
 	case s.chance(endShare):
 		s.strikeAt(at, node, s.chooseAction(at))
 	default:
-		s.world.Strike(at.State, node, nil) // a trigger without an action, so that random steps go on from this visit
+		s.world.Triggers.Strike(at.State, node, nil) // a trigger without an action, so that random steps go on from this visit
 	}
 }

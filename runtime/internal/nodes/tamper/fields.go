@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -38,7 +39,7 @@ type Field struct {
 
 // An Edit is a way to change a field.
 type Edit struct {
-	Verb course.Verb
+	Verb nemesis.Verb
 	By   int64
 	To   string
 
@@ -104,7 +105,7 @@ func (c *Catalog) HoldsSender(kind, path string) bool {
 }
 
 func (s Sealed) editsOf(p Part) (edits []Edit) {
-	change := func(by int64, to string) { edits = append(edits, Edit{course.Change, by, to, p.isMissing}) }
+	change := func(by int64, to string) { edits = append(edits, Edit{nemesis.Change, by, to, p.isMissing}) }
 	v := p.Inner
 	isEditable := !s.isAtom(v.Type())
 	isInteger := isEditable && (v.CanInt() || v.CanUint())
@@ -128,9 +129,9 @@ func (s Sealed) editsOf(p Part) (edits []Edit) {
 	}
 	switch {
 	case p.Parent == nil && mayBeOmitted:
-		edits = append(edits, Edit{Verb: course.Omit})
+		edits = append(edits, Edit{Verb: nemesis.Omit})
 	case p.Parent != nil && p.Parent.Kind() != reflect.Array:
-		edits = append(edits, Edit{Verb: course.Omit}, Edit{Verb: course.Repeat})
+		edits = append(edits, Edit{Verb: nemesis.Omit}, Edit{Verb: nemesis.Repeat})
 	}
 	return edits
 }
