@@ -14,40 +14,40 @@ import (
 // Clients, checks and operations may call them during a run. A fault that the harness causes in
 // this way lasts until the harness ends it, or until the last step of the run is over. It does not
 // count towards [Cluster.MostDown].
-func (c *Cluster) Kill(machine string) { c.harness("kill").TakeDown(scenario.Kill, machine) }
+func (c *Cluster) Kill(machine string) { c.harness("kill").Operator.TakeDown(scenario.Kill, machine) }
 
 // PowerCut is like [Cluster.Kill], but writes that were not synced may be lost, even if the machine
 // is already down.
 func (c *Cluster) PowerCut(machine string) {
-	c.harness("powercut").TakeDown(scenario.PowerCut, machine)
+	c.harness("powercut").Operator.TakeDown(scenario.PowerCut, machine)
 }
 
 // Stop sends SIGTERM to a machine, kills it if it still runs after ten seconds or a longer
 // [Cluster.Grace], and returns when it is down. See [Cluster.Kill].
-func (c *Cluster) Stop(machine string) { c.harness("stop").TakeDown(scenario.Stop, machine) }
+func (c *Cluster) Stop(machine string) { c.harness("stop").Operator.TakeDown(scenario.Stop, machine) }
 
 // Start starts a machine that is down, whatever has ended it. It returns when the process has
 // begun, which may be before it listens, or when another fault keeps the machine down. With
 // [Cluster.Ready] it also waits until the machine is ready, for up to [Cluster.Recovery]. See
 // [Cluster.Kill].
-func (c *Cluster) Start(machine string) { c.harness("start").Start(machine) }
+func (c *Cluster) Start(machine string) { c.harness("start").Operator.Start(machine) }
 
 // Use makes a machine run another of its versions from its next start on. See [Cluster.Upgrade].
-func (c *Cluster) Use(machine, version string) { c.harness("upgrade").Use(machine, version) }
+func (c *Cluster) Use(machine, version string) { c.harness("upgrade").Operator.Use(machine, version) }
 
 // Partition drops all packets between two groups of machines. Clients are on the machine "harness".
 // See [Cluster.Kill].
 func (c *Cluster) Partition(some, others []string) {
 	a := scenario.Action{Verb: scenario.Partition, Target: scenario.Machines(some...), Other: scenario.Machines(others...)}
-	c.harness("partition").Operate(a)
+	c.harness("partition").Operator.Operate(a)
 }
 
 // Heal ends all faults of the network, the disks and the clocks, and all pauses. It does not start
 // the machines that are down. See [Cluster.Kill].
-func (c *Cluster) Heal() { c.harness("heal").Operate(scenario.Action{Verb: scenario.Heal}) }
+func (c *Cluster) Heal() { c.harness("heal").Operator.Operate(scenario.Action{Verb: scenario.Heal}) }
 
 // Crashed returns the machines that are down. See [Cluster.Kill].
-func (c *Cluster) Crashed() (machines []string) { return c.harness("Crashed").Crashed() }
+func (c *Cluster) Crashed() (machines []string) { return c.harness("Crashed").Operator.Crashed() }
 
 // Operation adds an operation for the scenarios that you write yourself, such as asking a server
 // for a snapshot. The step "do NAME on MACHINE" calls it on the clients' machine, in its own

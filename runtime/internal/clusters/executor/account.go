@@ -70,8 +70,8 @@ func (e *Executor) builtIn() (all []string) {
 	}{
 		{"an exit", !mayEnd && e.Roster().Servers()&^e.Exiting != 0},
 		{"a panic", !mayEnd},
-		{"a deadlock", !e.IsKnown(spec.DeadlockCheck)},
-		{"a stuck request", !e.IsKnown(spec.RequestCheck)},
+		{"a deadlock", !e.MayLeaveOut(spec.DeadlockCheck)},
+		{"a stuck request", !e.MayLeaveOut(spec.RequestCheck)},
 	} {
 		if c.on {
 			all = append(all, c.what)
@@ -83,7 +83,7 @@ func (e *Executor) builtIn() (all []string) {
 // turnedOff returns the checks that runs leave out because their names are known, also those that no harness declares.
 func (e *Executor) turnedOff() []string {
 	undeclared := slices.Concat([]string{spec.DeadlockCheck, spec.RequestCheck}, player.ViewChecks)
-	return slices.Concat(e.TurnedOff, slices.DeleteFunc(undeclared, func(check string) bool { return !e.IsKnown(check) }))
+	return slices.Concat(e.TurnedOff, slices.DeleteFunc(undeclared, func(check string) bool { return !e.MayLeaveOut(check) }))
 }
 
 // listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.

@@ -22,26 +22,39 @@ const maxStacks = 4096
 
 // diskCall is visit for one of abi.DiskCalls.
 func (r *reporter) diskCall(call int, stack uint64) {
-	seen := probe.NamedVisit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
-	if seen.Value == "" {
+	callers := r.callersOf(stack)
+	if callers == "" {
 		return
 	}
-	t, v := &r.plan.Trigger, abi.Visit{Name: monitor.Key(seen.Name), Value: monitor.Key(seen.Value)}
-	m, l := r.log()
+	state := probe.NamedVisit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: callers}
+	visit := abi.Visit{Name: monitor.Key(state.Name), Value: monitor.Key(callers)}
+	machine, visits := r.log()
 	if r.plan.Watch.Census {
-		l.count(&v, seen, stack)
-		r.noteCall(m, call, seen.Value, stack)
+		visits.count(&visit, state, stack)
+		r.noteCall(machine, call, callers, stack)
 	}
-	// A trigger also matches calls with further callers. If one has come, the replay would stop there.
-	at, log := r.moment(m), &r.block.Values
-	if r.block.Monitor.See(&v, &seen, at) && r.open() && !log.MatchedDuring(at.Step, v.Name, seen.Value) {
-		r.block.Monitor.Claim(t, &v, &seen, at)
-		r.block.Script.Steps[at.Step].Callers.Set(seen.Value)
+	now := r.moment(machine)
+	r.offerToSearch(&visit, &state, now)
+	r.block.Values.Add(visit.Name, callers, now.Step)
+
+	trigger := &r.plan.Trigger // the search may just have made this visit the trigger
+	if trigger.Name == visit.Name && scenario.MatchCallers(r.block.Script.Steps[now.Step].Callers.View(), callers) {
+		r.tell(machine, visitReport{Visit: visit, named: trigger.Value})
 	}
-	log.Add(v.Name, seen.Value, at.Step)
-	if t.Name == v.Name && scenario.MatchCallers(r.block.Script.Steps[at.Step].Callers.View(), seen.Value) {
-		r.tell(m, visitReport{Visit: v, named: t.Value})
+}
+
+// offerToSearch shows a disk call to the search. If that wants to act there, and the waiting step is still open, the
+// call becomes the trigger of that step.
+func (r *reporter) offerToSearch(visit *abi.Visit, state *probe.NamedVisit, now monitor.Moment) {
+	if isWanted := r.block.Monitor.See(visit, state, now); !isWanted || !r.open() {
+		return
 	}
+	// A trigger also matches calls with further callers. If one has come during this step, the replay would stop there.
+	if r.block.Values.MatchedDuring(now.Step, visit.Name, state.Value) {
+		return
+	}
+	r.block.Monitor.Claim(&r.plan.Trigger, visit, state, now)
+	r.block.Script.Steps[now.Step].Callers.Set(state.Value)
 }
 
 // callersOf returns the callers of the current system call, whose stack has a hash.

@@ -12,9 +12,9 @@ import (
 
 // Carry waits as long as a message takes between two machines, and reports whether it arrives.
 func (h *Harness) Carry(from, to string) bool {
-	m := message{from: h.number(from), to: h.number(to), at: Now()}
+	m := message{from: h.plan.number(from), to: h.plan.number(to), at: Now()}
 	h.beginMessage(&m)
-	takes, arrives := h.carry(&m, &h.block.Credit)
+	takes, arrives := h.plan.carry(&m, &h.block.Credit)
 	h.recordMessage(&m)
 	if from == spec.HarnessName {
 		h.block.Credit.LastAsked = int64(Now())

@@ -7,13 +7,10 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file is what a census records beside states, so that runs can be compared. It takes no
@@ -75,44 +72,4 @@ func mayCrash(faults []abi.Fault, m int, from, until int64) bool {
 		}
 	}
 	return false
-}
-
-// countStep records that a step acts at some time, and what its machines have done last.
-func (h *Harness) countStep(s *compiled.Step, at time.Duration, on spec.Set) {
-	record(abi.Record{Kind: abi.RecordActed, Step: int32(s.Number), At: int64(at)}, "", "")
-	for m := range h.names {
-		if on.Has(m) && s.Cue < compiled.RareWindow {
-			h.recordLatest(m, s.Number)
-		}
-	}
-	if c := &h.block.Census; h.script.Length <= wire.CensusSteps || c.Epoch == 0 && s.Verb != scenario.Wait {
-		c.Epoch = s.Number + 1
-		record(abi.Record{Kind: control.RecordEpoch, Step: int32(c.Epoch)}, "", "")
-	}
-}
-
-// countEnd records what a machine has done before it ended.
-func (h *Harness) countEnd(m int) {
-	if h.script.Watch.Census {
-		h.recordLatest(m, -1)
-		h.block.Census.Latest[m] = control.Latest{}
-	}
-}
-
-func (h *Harness) recordLatest(m, step int) {
-	l := &h.block.Census.Latest[m]
-	if callers := l.Callers.View(); callers != "" {
-		r := abi.Record{Kind: control.RecordLastCall, Machine: uint8(m), Step: int32(step), At: int64(l.CallAt), Count: l.Stack}
-		record(r, abi.DiskCalls[l.Call], callers)
-	}
-	l.EachSite(func(v control.SiteVisit) {
-		record(abi.Record{Kind: control.RecordLastSite, Machine: uint8(m), Step: int32(step), At: int64(v.At), Count: uint32(v.Site)}, "", "")
-	})
-}
-
-// countCheck records that an attempt of a final check begins or ends.
-func (h *Harness) countCheck(kind uint8, name string) {
-	if h.script.Watch.Census {
-		record(abi.Record{Kind: kind}, name, "")
-	}
 }

@@ -23,15 +23,15 @@ import (
 const blockSize = 512
 
 // wipe erases the disk of a machine that is down.
-func (h *Harness) wipe(m int, _ *compiled.Step) error {
-	h.lives[m].provided = 0
+func (ms *machines) wipe(m int, _ *compiled.Step) error {
+	ms.lives[m].provided = 0
 	journal(&abi.Entry{Kind: abi.EntryWipe, Machine: m})
-	return posix.RemoveAll(control.OwnDir().Disk(h.names[m]))
+	return posix.RemoveAll(control.OwnDir().Disk(ms.names[m]))
 }
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
-func (h *Harness) corrupt(m int, s *compiled.Step) error {
-	root := control.OwnDir().Files(h.names[m])
+func (ms *machines) corrupt(m int, s *compiled.Step) error {
+	root := control.OwnDir().Files(ms.names[m])
 	files, others, err := filesLike(root, s.Text())
 	if err != nil {
 		return err
@@ -43,14 +43,14 @@ func (h *Harness) corrupt(m int, s *compiled.Step) error {
 			what = fmt.Sprintf("1 byte at offset %d of %s is corrupted", at, path.Base(file))
 		}
 		journal(&abi.Entry{Kind: abi.EntryCorrupt, Machine: m, Name: strings.TrimPrefix(file, root), Offset: int64(at), Size: int64(size)})
-		h.recordOf(m, ": "+what)
+		ms.recordOf(m, ": "+what)
 		record(abi.Record{Kind: abi.RecordStruck, Step: int32(s.Number)}, "", "")
 		return err
 	}
 	if len(files) > 0 {
 		others = nil // the pattern is right
 	}
-	recordIdle(s, control.NoFile, h.names[m], strings.Join(others, "/"))
+	recordIdle(s, control.NoFile, ms.names[m], strings.Join(others, "/"))
 	return err
 }
 

@@ -67,8 +67,6 @@ func factsOf(check string, causes []any) (facts wire.Facts) {
 	return facts
 }
 
-func (h *Harness) fail(check, detail string) { Fail(h.Spec, check, "", detail) }
-
 func isKnown(c *spec.Spec, check, state, detail string) bool {
 	return c.IsKnown(check+": "+detail) || state != "" && knownIn(c, check, state)
 }

@@ -15,15 +15,15 @@ import (
 )
 
 // writeFiles writes the files that a machine has not got yet. The machine is down.
-func (h *Harness) writeFiles(m int) {
-	for l := &h.lives[m]; l.provided < len(h.Files); l.provided++ {
-		if p := h.Files[l.provided]; p.Machine == h.names[m] {
-			h.install(p)
+func (ms *machines) writeFiles(m int) {
+	for l := &ms.lives[m]; l.provided < len(ms.Files); l.provided++ {
+		if p := ms.Files[l.provided]; p.Machine == ms.names[m] {
+			ms.install(p)
 		}
 	}
 }
 
-func (h *Harness) install(p spec.File) {
+func (ms *machines) install(p spec.File) {
 	if err := install(p, control.OwnDir().Files(p.Machine)); err != nil {
 		giveUp("cannot write %s on %s: %v", p.Name, p.Machine, err)
 	}

@@ -3,96 +3,41 @@
 package player
 
 import (
-	"math/rand"
 	"os"
 	"strings"
-	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
-// A Harness is the process of machine 0: it starts the machines, injects the faults, works
-// as their clients, and checks. One of its goroutines runs at a time, so they need no locks.
+// A Harness is the process of machine 0: it starts the machines, injects the faults, works as their clients, and checks.
+// It holds the parts that do so together. One of its goroutines runs at a time, so they need no locks.
 type Harness struct {
-	*spec.Spec
-	plan
-	states
-	requests
-	outages
-	permits
-	hangs
-	views
-	readiness
-	extension
-	following
-	head     *abi.Head
-	block    *control.Block
-	script   *compiled.Script
-	shared   *abi.Plan
-	reporter *reporter
-	auditor  *auditor // nil until an obligation is reported
+	runContext
+	plan plan
 
-	lives   [1 + spec.MaxMachines]life
-	changed chan struct{} // closed when what a goroutine may wait for has changed
-	end     time.Duration // of the faults
+	machines  machines
+	readiness readiness
+	health    health
 
-	overslept time.Duration // what the back-off of attempts has added to the time to recover
-	watchdog  *time.Timer   // calls stuck; set when the last step has acted
+	stepper   stepper
+	triggers  triggers
+	following following
+	outages   outages
+	Operator  Operator
 
-	checking    sync.Mutex      // a check may wait, though it should not
-	operating   []time.Duration // by client: since when it is in its operation, or 0
-	doing       string          // the check in hand
-	returned    bool            // some client has done something
-	readyWaived bool            // clients no longer wait for machines to be ready
-}
+	clients  clients
+	permits  permits
+	requests requests
 
-// Run plays the script, and makes the checks. It ends the process.
-func (h *Harness) Run() {
-	h.bootAll()
-	go h.listen()
-	if len(h.Setup) > 0 {
-		go h.setUp()
-	}
-	h.beginPermits()
-	h.operating = make([]time.Duration, len(h.Clients))
-	for i := range h.Clients {
-		go h.work(i, h.script.NearSteps && h.isPaced(i))
-	}
-	h.end = h.play()
-	h.closeOutages(h.end)
-	h.watchdog = time.AfterFunc(h.untilStuck(), h.stuck)
-	sleepUntil(h.end - lead)
-	h.delayEnd()
-	h.healAll()
-	h.measure()
-	sleepUntil(h.end)
-	h.checkCost("")
-	h.block.Status.Healed = true
-	h.endPermits()
-	if h.lingersUntil() > Now() {
-		h.watchdog.Stop()
-		h.outwait()
-		h.watchdog.Reset(h.untilStuck())
-	}
-	h.enter(control.Recovering)
-	lifecycle(control.FaultsOver)
-	h.recover()
-	if h.auditor != nil {
-		h.watchdog.Stop()
-		h.awaitObligations()
-	}
-	h.checkStarts()
-	h.settlePassages(h.failNever)
-	os.Exit(0)
-}
-
-// untilStuck returns the time from now after which a run that has not ended is stuck.
-func (h *Harness) untilStuck() time.Duration {
-	return h.Deadline() - Now() + h.recovery() + checkTimeout
+	recovery    recovery
+	hangs       hangs
+	views       views
+	obligations obligations
+	suspicions  suspicions
+	meter       meter
 }
 
 // New joins the run that the executor has prepared, as machine 0.
@@ -102,173 +47,79 @@ func New(c *spec.Spec) *Harness {
 	h := &Harness{Spec: c, names: c.Roster(), shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
 	h.block = control.BlockOf(h.head)
 	h.script = &h.block.Script
-	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch, Examines: h.examines()}
+	h.connect()
+	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch, Examines: h.hangs.examines()}
 	for k, name := range h.names {
 		copy(first.Names[k][:], name)
 	}
 	_, err = share(first)
 	must(err)
 	h.reporter = observe(c.OneProcess)
-	passages.harness = h
-	c.Run = ofWorkloads{h, &h.block.Status.Tally}
+	passages.suspicions = &h.suspicions
+	c.Run = ofWorkloads{&h.block.Status.Tally, h}
 	return h
 }
 
-// ofWorkloads is the spec.Run of a harness.
-type ofWorkloads struct {
-	*Harness
-	*control.Tally
+// Run plays the script, and makes the checks. It ends the process.
+//
+// Each call of the simulator takes simulated time. So a change to the order of the calls changes every run, and saved
+// scenarios may then no longer fail in the very run that was recorded.
+func (h *Harness) Run() {
+	h.begin()
+	h.endFaults(h.stepper.play())
+	h.judge()
+	os.Exit(0)
 }
 
-// Tolerate is part of spec.Run.
-func (w ofWorkloads) Tolerate(what string) { w.Harness.Tolerate(what) }
-
-// Tolerate counts something that would fail the run, or a check that is left out.
-func (h *Harness) Tolerate(what string) { h.block.Status.Tally.Tolerate(what) }
-
-// Sticky is part of spec.Run.
-func (h *Harness) Sticky() bool { return h.script.Sticky }
-
-// Traffic is part of spec.Run.
-func (h *Harness) Traffic() (now, asked, answered time.Duration) {
-	return Now(), time.Duration(h.block.Credit.LastAsked), time.Duration(h.block.Credit.LastAnswered)
-}
-
-// recover makes the checks that hold after the faults.
-func (h *Harness) recover() {
-	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
-	h.checkReady()
-	if lost := h.lost(); lost != 0 && !h.setsUpInTime() { // the set-up may need every machine
-		h.bringBack(lost)
+// begin starts the machines, and the goroutines of the harness.
+func (h *Harness) begin() {
+	h.machines.bootAll()
+	go h.listen()
+	if len(h.Setup) > 0 {
+		go h.requests.setUp()
 	}
-	h.awaitRequests()
-	for len(h.Clients) > 0 && !h.returned {
-		h.poll(time.Second) // until the harness is stuck
-	}
-	if lost := h.lost(); lost != 0 {
-		for _, check := range h.WithoutOne {
-			h.await(check)
-		}
-		h.bringBack(lost)
-	}
-	h.compareWithStep()
-	for _, check := range h.Finally {
-		h.await(check)
-	}
-	h.awaitRewrites()
-	h.check(h.Always)
-	h.block.Status.AlwaysAt = Now()
-	if h.withholds() {
-		h.endWithheld()
-	}
-	h.checkHangs()
-	h.compareViews()
-	h.block.Status.ViewedAt = Now()
-}
-
-// bringBack starts the machines that were down for ever, and begins the recovery again.
-func (h *Harness) bringBack(lost spec.Set) {
-	h.release(lost, Now())
-	h.end = Now()
-	h.checkReady()
-}
-
-// notify wakes all who are in awaitChange.
-func (h *Harness) notify() {
-	close(h.changed)
-	h.changed = make(chan struct{})
-}
-
-// awaitChange waits for the next notify, or until some time.
-func (h *Harness) awaitChange(until time.Duration) {
-	changed, timer := h.changed, time.NewTimer(until-Now())
-	defer timer.Stop()
-	select {
-	case <-changed:
-	case <-timer.C:
+	h.permits.beginPermits() // the clients may wait for one at once
+	h.clients.operating = make([]time.Duration, len(h.Clients))
+	for i := range h.Clients {
+		go h.clients.work(i, h.script.NearSteps && h.permits.isPaced(i))
 	}
 }
 
-// Deadline returns when the time to recover is over.
-func (h *Harness) Deadline() time.Duration {
-	return max(h.end+h.recovery(), h.extendedTo) + h.overslept
-}
+// endFaults is called after the last step. It returns when no fault is left, which is at the given time or later.
+func (h *Harness) endFaults(end time.Duration) {
+	r := &h.recovery
+	r.end = end
+	h.outages.closeOutages(end) // their lengths add to the deadline, from which the watchdog counts
+	r.watchdog = time.AfterFunc(r.untilStuck(), r.stuck)
 
-// await makes a check until it holds, or until the cluster had all the time that it has
-// to recover.
-func (h *Harness) await(c spec.Check) {
-	began := Now() // of the attempt
-	defer h.refundIfKnown(h.block.Status.Passed.Checks, h.Deadline()-began)
-	var b backoff
-	for {
-		h.doing = c.Name
-		h.countCheck(control.RecordChecking, c.Name)
-		h.block.Status.Readings.Begin(c.Name, &h.block.Credit, began)
-		err := c.Holds()
-		h.block.Status.Readings.End(c.Name, &h.block.Credit)
-		h.countCheck(control.RecordChecked, c.Name)
-		h.doing = ""
-		if err == nil {
-			h.makeUp(&b)
-			return
-		}
-		failed := Now()
-		if failed >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
-			b.explain(c.Name)
-			if !h.withholds() { // the check may rely on the crash
-				Fail(h.Spec, c.Name, "", err.Error(), err)
-			}
-			return
-		}
-		h.checkCost(c.Name)
-		h.measure()
-		began = failed + h.pauseAfter(&b, h.retryAfter())
+	// The machines have to learn of the heal a little ahead of its time, as of any fault.
+	sleepUntil(end - lead)
+	h.following.delayEnd() // this moves r.end if the cluster has started later than in the recorded run
+	h.stepper.healAll()
+	h.meter.measure() // the cost is known only after the next pause
+	sleepUntil(r.end)
+	h.meter.checkCost("")
+
+	h.block.Status.Healed = true // the clients end after their present operation
+	h.permits.endPermits()
+	if h.health.lingersUntil() > Now() { // for example, a server still shuts down, which is no hang of the harness
+		r.watchdog.Stop()
+		r.outwait()
+		r.watchdog.Reset(r.untilStuck())
 	}
 }
 
-// poll is the pause of a loop that waits for something in the recovery.
-func (h *Harness) poll(pause time.Duration) {
-	h.checkCost("")
-	h.measure()
-	time.Sleep(pause)
-}
-
-func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
-
-// work is the client with some index.
-func (h *Harness) work(client int, needsPermits bool) {
-	do := h.Clients[client]
-	h.awaitSetup()
-	for first := true; first || !h.block.Status.Healed && !h.quiet; first = false {
-		h.operating[client] = Now()
-		if h.block.Credit.LastAnswered != 0 {
-			h.noteServed(h.operating[client])
-		}
-		do()
-		h.operating[client], h.returned = 0, true
-		h.check(h.Always)
-		h.checkCost("")
-		time.Sleep(time.Duration(rand.Int63n(int64(2 * h.script.Think))))
-		if needsPermits {
-			h.awaitPermit()
-		} else {
-			h.backOff()
-		}
-		h.keepQuiet()
+// judge makes the checks that come after the faults.
+func (h *Harness) judge() {
+	h.meter.enter(control.Recovering)
+	lifecycle(control.FaultsOver)
+	h.recovery.recover()
+	if h.obligations.auditor != nil {
+		h.recovery.watchdog.Stop() // each obligation has a time of its own
+		h.obligations.awaitObligations()
 	}
-}
-
-// check ends the run if something does not hold.
-func (h *Harness) check(list []spec.Check) {
-	h.checking.Lock()
-	defer h.checking.Unlock()
-	for _, c := range list {
-		h.doing = c.Name
-		if err := c.Holds(); err != nil {
-			Fail(h.Spec, c.Name, "", err.Error(), err)
-		}
-		h.doing = ""
-	}
+	h.recovery.checkStarts()
+	h.suspicions.settlePassages(h.suspicions.failNever) // last, since any check may pass a stage
 }
 
 // listen receives what machines say, which states they visit, and that they have ended.
@@ -278,17 +129,17 @@ func (h *Harness) listen() {
 		must(err)
 		switch from, at := int(m.From), time.Duration(m.At); m.Kind {
 		case abi.MailGone:
-			h.crashed(from, at-abi.MinLatency, strings.HasPrefix(text, "power "))
-			h.ended(from, at, text)
-			h.dropObligations(from, at-abi.MinLatency)
+			h.suspicions.crashed(from, at-abi.MinLatency, strings.HasPrefix(text, "power "))
+			h.machines.ended(from, at, text)
+			h.obligations.dropObligations(from, at-abi.MinLatency)
 		case abi.MailVisit:
-			if at -= abi.MinLatency; !h.passed(from, at, text) && !h.obliged(from, at, text) {
-				h.visited(from, at, parseVisit(text))
+			if at -= abi.MinLatency; !h.suspicions.passed(from, at, text) && !h.obligations.obliged(from, at, text) {
+				h.triggers.visited(from, at, parseVisit(text))
 			}
 		case abi.MailExamined:
-			h.examined(from, at-abi.MinLatency, text)
+			h.hangs.examined(from, at-abi.MinLatency, text)
 		case abi.MailLine:
-			h.sawLine(from, at, text)
+			h.machines.sawLine(from, at, text)
 		default:
 			h.received(from, at, text)
 		}
@@ -303,5 +154,5 @@ func (h *Harness) received(from int, at time.Duration, message string) {
 	topic, text, name := message[:i], message[i+1:], h.names[from]
 	h.Hear(topic, name, at, text)
 	record(abi.Record{Kind: abi.RecordSaid}, name, name+" says "+topic+": "+text)
-	h.check(h.Always)
+	h.recovery.check(h.Always)
 }

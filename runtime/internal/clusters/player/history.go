@@ -15,11 +15,11 @@ import (
 var history struct {
 	wanted bool
 	latest Invocation
-	visit  probe.Visit                                 // that is being noted; a closure would be an allocation, which the run notices
-	states [1 + spec.MaxMachines]map[string]*heldState // of the current process of each machine
+	visit  probe.Visit                                    // that is being noted; a closure would be an allocation, which the run notices
+	states [1 + spec.MaxMachines]map[string]*currentState // of the current process of each machine
 }
 
-type heldState struct {
+type currentState struct {
 	value   string
 	changes int
 }
@@ -29,7 +29,7 @@ const mostChanges = 500
 
 // beginHistory is called in each process of a run.
 func beginHistory(wanted bool) {
-	history.wanted, history.states = wanted, [len(history.states)]map[string]*heldState{}
+	history.wanted, history.states = wanted, [len(history.states)]map[string]*currentState{}
 	probe.Run{}.Unlisten(&historian)
 	probe.Run{}.Unlisten(&listener) // it may end the process at a visit, so it has to come second
 	if wanted {
@@ -54,11 +54,11 @@ func noteValue() {
 		return
 	}
 	if history.states[m] == nil {
-		history.states[m] = map[string]*heldState{}
+		history.states[m] = map[string]*currentState{}
 	}
 	s := history.states[m][name]
 	if s == nil {
-		s = new(heldState)
+		s = new(currentState)
 		history.states[m][name] = s
 	} else if s.value == value {
 		return

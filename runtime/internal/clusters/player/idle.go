@@ -18,7 +18,7 @@ import (
 
 // idleness returns why a step that is about to act on some machines will change nothing. Of a
 // window, a corruption and a disk fault that shows only later.
-func (h *Harness) idleness(s *compiled.Step, at time.Duration, from, to spec.Set) control.Idleness {
+func (st *stepper) idleness(s *compiled.Step, at time.Duration, from, to spec.Set) control.Idleness {
 	action := s.Action()
 	switch {
 	case s.Amount == 0 && action.By != "":
@@ -26,14 +26,14 @@ func (h *Harness) idleness(s *compiled.Step, at time.Duration, from, to spec.Set
 	case s.Cue >= compiled.RareWindow || s.Verb == scenario.Wait || s.Verb == scenario.View:
 		return control.Acts
 	case s.Verb == scenario.Heal:
-		return h.idleHeal(at)
+		return st.idleHeal(at)
 	case s.Other.Kind != scenario.None && !linked(from, to):
 		return control.NoLink
 	case from != failing(s, from):
 		return control.OnClients
-	case from == spec.Clients && action.Has(fault.OnGoroutine) && h.waiter == nil:
+	case from == spec.Clients && action.Has(fault.OnGoroutine) && st.triggers.waiter == nil:
 		return control.OwnCode
-	case from != spec.Clients && action.Has(fault.OnGoroutine) && s.Cue == compiled.Triggered && s.Delay == 0 && h.stopped == 0:
+	case from != spec.Clients && action.Has(fault.OnGoroutine) && s.Cue == compiled.Triggered && s.Delay == 0 && st.triggers.stopped == 0:
 		return control.GoneOn
 	case from == 0:
 		return control.NoMachine
@@ -42,7 +42,7 @@ func (h *Harness) idleness(s *compiled.Step, at time.Duration, from, to spec.Set
 	}
 	why := control.Acts
 	for _, m := range from.Numbers() {
-		if why = h.idleOn(m, s, at); why == control.Acts {
+		if why = st.idleOn(m, s, at); why == control.Acts {
 			break
 		}
 	}
@@ -54,9 +54,9 @@ func linked(from, to spec.Set) bool {
 	return from != 0 && to != 0 && (from != to || from&(from-1) != 0)
 }
 
-func (h *Harness) idleHeal(at time.Duration) control.Idleness {
-	for i := range h.faults {
-		if f := &h.faults[i]; f.Until > at && healable(f) {
+func (st *stepper) idleHeal(at time.Duration) control.Idleness {
+	for i := range st.plan.faults {
+		if f := &st.plan.faults[i]; f.Until > at && healable(f) {
 			return control.Acts
 		}
 	}
@@ -65,9 +65,9 @@ func (h *Harness) idleHeal(at time.Duration) control.Idleness {
 
 // idleOn is idleness for one machine. Pauses, skews and connections end with the process, and a
 // crash of a machine that is down can only keep it down longer.
-func (h *Harness) idleOn(m int, s *compiled.Step, at time.Duration) control.Idleness {
-	l := &h.lives[m]
-	back := max(l.back, h.held(m, at))
+func (st *stepper) idleOn(m int, s *compiled.Step, at time.Duration) control.Idleness {
+	l := &st.machines.lives[m]
+	back := max(l.back, st.plan.downUntil(m, at))
 	switch action := s.Action(); {
 	case s.Verb == scenario.Start || s.Verb == scenario.Join:
 		if back <= at {
@@ -86,28 +86,28 @@ func (h *Harness) idleOn(m int, s *compiled.Step, at time.Duration) control.Idle
 
 // noteIdleDisk records the faults of a machine's disk that came and went while it was down. It is
 // called when the machine starts again.
-func (h *Harness) noteIdleDisk(m int) {
+func (st *stepper) noteIdleDisk(m int) {
 	at := Now()
-	h.noteIdle(control.NoProcess, func(f *compiled.Injection) bool {
-		return f.Has(fault.OnDisk) && f.From == spec.Only(m) && h.lives[m].ended <= f.At && f.Until <= at
+	st.noteIdle(control.NoProcess, func(f *compiled.Injection) bool {
+		return f.Has(fault.OnDisk) && f.From == spec.Only(m) && st.machines.lives[m].ended <= f.At && f.Until <= at
 	})
 }
 
 // noteHealedAtOnce records the faults that a heal ends before a packet could have met them.
-func (h *Harness) noteHealedAtOnce(at time.Duration) {
-	h.noteIdle(control.NoDuration, func(f *compiled.Injection) bool {
+func (st *stepper) noteHealedAtOnce(at time.Duration) {
+	st.noteIdle(control.NoDuration, func(f *compiled.Injection) bool {
 		return healable(f) && !f.Window && f.Until > at && at-f.At < abi.MinLatency
 	})
 }
 
 // noteIdle records the steps of some faults, each once.
-func (h *Harness) noteIdle(why control.Idleness, which func(*compiled.Injection) bool) {
+func (st *stepper) noteIdle(why control.Idleness, which func(*compiled.Injection) bool) {
 	last := int64(-1) // the harness's own faults have no step
-	for i := range h.faults {
-		if f, number := &h.faults[i], h.shared.Faults[i].Step; number > last && which(f) {
+	for i := range st.plan.faults {
+		if f, number := &st.plan.faults[i], st.shared.Faults[i].Step; number > last && which(f) {
 			last = number
-			h.block.Status.Idle++
-			recordIdle(&h.script.Steps[number], why, h.names.List(f.From), "")
+			st.block.Status.Idle++
+			recordIdle(&st.script.Steps[number], why, st.names.List(f.From), "")
 		}
 	}
 }

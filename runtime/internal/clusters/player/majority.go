@@ -9,56 +9,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
-// Majority returns those of some servers that are up and connected, if they are more than half,
-// and when the latest fault began or ended. A system that tolerates the loss of a minority has
-// to make progress then.
-//
-// No fault may touch the members, the other servers, or a link among those and the clients. Each
-// server of the minority has to be down, paused, or cut off from all members in both directions:
-// a leader that is slow, or that only the clients cannot reach, need not be replaced.
-func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) {
-	now, up, leaving := Now(), h.upServers(), spec.Set(0)
-	for m := 1; m < len(h.names); m++ {
-		l := &h.lives[m]
-		if since = max(since, l.began, l.ended); l.leaves {
-			leaving |= spec.Only(m)
-		}
-	}
-	if since = max(since, h.delayedUntil(), h.changedAt(now)); since > now {
-		return 0, now
-	}
-	for rest := up; rest != 0; rest &= rest - 1 {
-		group := h.healthyGroup(bits.TrailingZeros64(uint64(rest)), up, now)
-		if others := h.names.Servers() &^ of; 2*size(group&of&^leaving) > size(of) && group&others == others {
-			return group & of, since
-		}
-	}
-	return 0, since
-}
-
-func (h *Harness) upServers() (up spec.Set) {
-	for m := 1; m < len(h.names); m++ {
-		if h.lives[m].up {
-			up |= spec.Only(m)
-		}
-	}
-	return up
-}
-
 func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
-
-// delayedUntil returns when the last goroutine that a step has delayed goes on.
-func (h *Harness) delayedUntil() (until time.Duration) {
-	for i, at := range h.block.Status.Acted[:h.script.Length] {
-		if s := &h.script.Steps[i]; at != 0 && s.Action().Has(fault.OnGoroutine) && s.Cue < compiled.RareWindow {
-			until = max(until, at+time.Duration(s.Amount))
-		}
-	}
-	return until
-}
 
 // changedAt returns when a fault has last begun or ended.
 func (p *plan) changedAt(now time.Duration) (at time.Duration) {

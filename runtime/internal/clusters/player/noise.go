@@ -16,71 +16,71 @@ import (
 // runs from which masks are learnt.
 
 // playTwin waits until a moment, reports what has changed by then, and ends the run.
-func (h *Harness) playTwin(base *baseline, t *view.Moment) {
+func (vw *views) playTwin(base *baseline, t *view.Moment) {
 	for base != nil && Now() < t.At {
-		h.block.Status.Progress++
+		vw.block.Status.Progress++
 		time.Sleep(max(0, min(t.At-Now(), progressTime)))
 	}
 	if t.Writes {
-		for _, w := range repeatAll(h.writes()) {
-			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Place: w.Text, By: view.Time})
+		for _, w := range repeatAll(vw.writes()) {
+			vw.viewed.Noise = append(vw.viewed.Noise, view.Noise{Place: w.Text, By: view.Time})
 		}
 	} else if base != nil {
-		for _, d := range h.diff(base.of[t.Machine], h.takeView(t.Machine), view.Time) {
-			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: d, By: view.Time})
+		for _, d := range vw.diff(base.of[t.Machine], vw.takeView(t.Machine), view.Time) {
+			vw.viewed.Noise = append(vw.viewed.Noise, view.Noise{Difference: d, By: view.Time})
 		}
 	}
-	h.saveViews()
+	vw.saveViews()
 	os.Exit(0)
 }
 
 // learnBaseline is agreeingViews for a run that learns. It returns nil if the cluster is not well.
-func (h *Harness) learnBaseline() *baseline {
+func (vw *views) learnBaseline() *baseline {
 	const mostSilent = 3 // methods that may block by design
-	machines := h.viewers()
+	machines := vw.viewers()
 	time.Sleep(spec.Patience) // or slow replication would look like noise
-	if h.order.Empty || len(h.order.Partial) > 0 {
-		h.learnRefusals()
+	if vw.order.Empty || len(vw.order.Partial) > 0 {
+		vw.learnRefusals()
 	}
-	first := h.takeView(machines[0])
-	if h.noteNoise(first, first, view.Time); len(h.methods) == 0 || len(h.viewed.Noise) > mostSilent {
+	first := vw.takeView(machines[0])
+	if vw.noteNoise(first, first, view.Time); len(vw.methods) == 0 || len(vw.viewed.Noise) > mostSilent {
 		return nil
 	}
 	time.Sleep(2 * time.Second) // a clock may count whole seconds
-	first = h.noteNoise(first, h.takeView(machines[0]), view.Time)
+	first = vw.noteNoise(first, vw.takeView(machines[0]), view.Time)
 	base := &baseline{map[string]*view.Node{machines[0]: first}, Now()}
 	for _, machine := range machines[1:] {
-		base.of[machine] = h.learn(first, view.Machines, machine)
+		base.of[machine] = vw.learn(first, view.Machines, machine)
 	}
 	return base
 }
 
 // learnRefusals reports the errors by which the machines send a client to another one. A run without calls
 // reports those that may be such errors, and ends.
-func (h *Harness) learnRefusals() {
+func (vw *views) learnRefusals() {
 	var all []*view.Node
-	for _, machine := range h.viewers() {
-		all = append(all, h.takeView(machine))
+	for _, machine := range vw.viewers() {
+		all = append(all, vw.takeView(machine))
 	}
-	if !h.order.Empty {
-		h.viewed.Refusals = view.Refusals(all, h.order.Partial)
-		h.order.Refusals = append(h.order.Refusals, h.viewed.Refusals...)
+	if !vw.order.Empty {
+		vw.viewed.Refusals = view.Refusals(all, vw.order.Partial)
+		vw.order.Refusals = append(vw.order.Refusals, vw.viewed.Refusals...)
 		return
 	}
-	h.viewed.Refusals = view.PartialErrors(all, func(call *view.Node) bool {
-		return h.allows(view.Machines, all[0], view.Difference{Fields: []string{call.Field}})
+	vw.viewed.Refusals = view.PartialErrors(all, func(call *view.Node) bool {
+		return vw.allows(view.Machines, all[0], view.Difference{Fields: []string{call.Field}})
 	})
-	h.saveViews()
+	vw.saveViews()
 	os.Exit(0)
 }
 
 // noteWriters reports the calls that should only have moved the leader, and whose arguments are new in some answers.
-func (h *Harness) noteWriters(calls []view.Move, noise []view.Noise) {
+func (vw *views) noteWriters(calls []view.Move, noise []view.Noise) {
 	for _, call := range calls {
 		for _, n := range noise {
 			for _, text := range call.Sent {
 				if strings.Contains(n.Is+n.SentIs, text) && !strings.Contains(n.Was+n.SentWas, text) {
-					h.viewed.Writers = append(h.viewed.Writers, call.Method)
+					vw.viewed.Writers = append(vw.viewed.Writers, call.Method)
 				}
 			}
 		}
@@ -88,55 +88,55 @@ func (h *Harness) noteWriters(calls []view.Move, noise []view.Noise) {
 }
 
 // learn is expect for a run that learns. It returns the new view, or ends the run if that lacks an answer.
-func (h *Harness) learn(before *view.Node, c view.Change, machine string) *view.Node {
-	latest := h.takeView(machine)
-	for until, pause := Now()+spec.Patience, 4*firstPause; Now() < until && len(h.diff(before, latest, c)) > 0; pause *= 4 {
+func (vw *views) learn(before *view.Node, c view.Change, machine string) *view.Node {
+	latest := vw.takeView(machine)
+	for until, pause := Now()+spec.Patience, 4*firstPause; Now() < until && len(vw.diff(before, latest, c)) > 0; pause *= 4 {
 		time.Sleep(min(pause, until-Now()))
-		latest = h.takeView(machine)
+		latest = vw.takeView(machine)
 	}
 	if latest.Contains(view.Silent) { // it has not made all changes, so it would count against their noise
 		os.Exit(0)
 	}
-	return h.noteNoise(before, latest, c)
+	return vw.noteNoise(before, latest, c)
 }
 
 // noteNoise reports the differences between two views, and leaves them out for the rest of the run. It
 // returns the second view.
-func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node {
-	for _, d := range h.diff(before, after, c) {
+func (vw *views) noteNoise(before, after *view.Node, c view.Change) *view.Node {
+	for _, d := range vw.diff(before, after, c) {
 		if d.Around && c == view.Time { // such as the ID of a trace after a value
 			d.Data, d.About = false, false
 		}
 		n := view.Noise{Difference: d, By: c}
 		if c != view.Time {
-			n.Scalars = h.lostScalars(d)
+			n.Scalars = vw.lostScalars(d)
 		}
-		for _, client := range h.Views {
+		for _, client := range vw.Views {
 			if n.Sources = append(n.Sources, client.Sources(d.Place, d.Was)...); c == view.Machines {
 				n.Sources = append(n.Sources, client.Sources(d.Place, d.Is)...)
 			}
 		}
-		if !d.Silent || !h.filter.Masked[d.Field()] {
-			h.viewed.Noise = append(h.viewed.Noise, n)
+		if !d.Silent || !vw.filter.Masked[d.Field()] {
+			vw.viewed.Noise = append(vw.viewed.Noise, n)
 		}
 		switch {
 		case d.Silent:
-			h.stopCalling(d)
+			vw.stopCalling(d)
 		case (d.Data || d.Failed) && c == view.Leader: // the method may have stored it, and later changes should see it
 		case d.Data || d.Failed:
-			h.filter.Expired[d.Place] = true
+			vw.filter.Expired[d.Place] = true
 		default:
-			h.filter.Masked[d.Path] = true
+			vw.filter.Masked[d.Path] = true
 		}
 	}
 	return after
 }
 
 // lostScalars returns the scalars of a difference, and marks each that a call has sent.
-func (h *Harness) lostScalars(d view.Difference) []view.Scalar {
+func (vw *views) lostScalars(d view.Difference) []view.Scalar {
 	all := d.Lost()
 	for i, s := range all {
-		all[i].Sent = slices.ContainsFunc(h.Views, func(client view.Client) bool { return client.HasSent(d.Place, s.Text) })
+		all[i].Sent = slices.ContainsFunc(vw.Views, func(client view.Client) bool { return client.HasSent(d.Place, s.Text) })
 	}
 	return all
 }

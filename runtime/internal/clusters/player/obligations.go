@@ -16,6 +16,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
+// obligations connects the auditor to the run.
+type obligations struct {
+	auditor *auditor // nil until an obligation is reported
+
+	*runContext
+	health   *health
+	machines *machines
+	outages  *outages
+	plan     *plan
+	recovery *recovery
+	triggers *triggers
+}
+
 // An auditor checks the annotations of the verb eventually. All machines report to it, and none
 // waits for an answer. It exists from the first report on, so other runs make no call for it.
 //
@@ -75,18 +88,18 @@ func (r *obligationReport) send(pos string) {
 }
 
 // obliged takes the report of a machine if it is about an obligation, and says whether it was.
-func (h *Harness) obliged(m int, at time.Duration, message string) bool {
+func (ob *obligations) obliged(m int, at time.Duration, message string) bool {
 	var r obligationReport
 	pos := message[copy(control.BytesOf(&r), message):]
 	if r.Call != obligationCall {
 		return false
 	}
-	if h.auditor == nil {
-		h.auditor = h.newAuditor()
+	if ob.auditor == nil {
+		ob.auditor = ob.newAuditor()
 	}
-	x, k := h.auditor, obligationKey{r.id, r.By}
+	x, k := ob.auditor, obligationKey{r.id, r.By}
 	if at >= x.due {
-		h.reviewObligations(at)
+		ob.reviewObligations(at)
 	}
 	if r.event != timeIsUp && int(r.id) >= len(x.annotations) {
 		cannotDecide("eventually: only a machine has declared the annotation, so it is not checked (call probe.DeclareEventually in the initializer of a package variable)")
@@ -96,9 +109,9 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	case opens:
 		end := len(message) - len(pos)
 		key := strings.TrimRight(message[end-len(r.key):end], "\x00")
-		h.openObligation(obligation{obligationKey: k, Annotation: &x.annotations[r.id], machine: m, opened: at, site: pos, key: key})
+		ob.openObligation(obligation{obligationKey: k, Annotation: &x.annotations[r.id], machine: m, opened: at, site: pos, key: key})
 	case fulfills:
-		x.fulfill(k, m, at, h.condition)
+		x.fulfill(k, m, at, ob.condition)
 	case waivesKey, waivesAll:
 		x.drop(at, func(o *obligation) bool {
 			return o.machine == m && o.id == k.id && (r.event == waivesAll || o.by == k.by)
@@ -107,12 +120,12 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	return true
 }
 
-func (h *Harness) newAuditor() *auditor {
+func (ob *obligations) newAuditor() *auditor {
 	x := &auditor{annotations: probe.Annotations(), due: compiled.Forever}
-	x.keys, x.ended = map[obligationKey]keyState{}, h.obligationEnded
+	x.keys, x.ended = map[obligationKey]keyState{}, ob.obligationEnded
 	var files []string
-	for i := range h.Machines {
-		file := h.Machines[i].File
+	for i := range ob.Machines {
+		file := ob.Machines[i].File
 		if !slices.Contains(files, file) {
 			files, x.programs = append(files, file), append(x.programs, 0)
 		}
@@ -122,29 +135,29 @@ func (h *Harness) newAuditor() *auditor {
 	return x
 }
 
-func (h *Harness) openObligation(o obligation) {
-	c := h.condition()
-	if added := h.auditor.oblige(o, c); added != nil {
-		h.traceObligation(added, o.machine, o.opened, func() string { return "opened" })
-		h.reviewBy(c.due(added, o.opened))
-		h.watchFaults()
+func (ob *obligations) openObligation(o obligation) {
+	c := ob.condition()
+	if added := ob.auditor.oblige(o, c); added != nil {
+		ob.traceObligation(added, o.machine, o.opened, func() string { return "opened" })
+		ob.reviewBy(c.due(added, o.opened))
+		ob.watchFaults()
 	}
 }
 
 // condition returns the present one.
-func (h *Harness) condition() condition {
-	for _, servers := range h.auditor.programs {
-		if members, since := h.Majority(servers); members != 0 {
-			return condition{members: members | h.names.Servers()&^servers | spec.Clients, since: since}
+func (ob *obligations) condition() condition {
+	for _, servers := range ob.auditor.programs {
+		if members, since := ob.health.Majority(servers); members != 0 {
+			return condition{members: members | ob.names.Servers()&^servers | spec.Clients, since: since}
 		}
 	}
-	return condition{spared: h.spared(h.upServers(), Now())}
+	return condition{spared: ob.plan.spared(ob.health.upServers(), Now())}
 }
 
 // reviewObligations judges those that are open, and sets the timer for the next time.
-func (h *Harness) reviewObligations(at time.Duration) {
-	x, c := h.auditor, h.condition()
-	if h.runsRelease() {
+func (ob *obligations) reviewObligations(at time.Duration) {
+	x, c := ob.auditor, ob.condition()
+	if ob.machines.runsRelease() {
 		x.drop(at, func(*obligation) bool { return true })
 	}
 	x.review(at, c)
@@ -153,13 +166,13 @@ func (h *Harness) reviewObligations(at time.Duration) {
 		due = min(due, c.due(&x.open[i], at))
 	}
 	x.due = compiled.Forever
-	h.reviewBy(due)
-	h.watchFaults()
+	ob.reviewBy(due)
+	ob.watchFaults()
 }
 
 // reviewBy makes sure of a review at some time, or before.
-func (h *Harness) reviewBy(at time.Duration) {
-	if x := h.auditor; at < x.due {
+func (ob *obligations) reviewBy(at time.Duration) {
+	if x := ob.auditor; at < x.due {
 		x.due = at
 		x.timer.Reset(at - Now())
 	}
@@ -169,62 +182,43 @@ func (h *Harness) reviewBy(at time.Duration) {
 const settling = 5 * abi.MinLatency * time.Nanosecond
 
 // watchFaults makes sure of a review when the next fault has begun or ended, if an obligation is open.
-func (h *Harness) watchFaults() {
-	if h.auditor == nil || len(h.auditor.open) == 0 {
+func (ob *obligations) watchFaults() {
+	if ob.auditor == nil || len(ob.auditor.open) == 0 {
 		return
 	}
 	now := Now()
-	for i := range h.faults {
-		f := &h.faults[i]
+	for i := range ob.plan.faults {
+		f := &ob.plan.faults[i]
 		for _, at := range [...]time.Duration{f.At, f.Over()} {
 			if f.Kind != abi.Reseed && at < compiled.Open && at+settling > now {
-				h.reviewBy(at + settling)
+				ob.reviewBy(at + settling)
 			}
 		}
 	}
-}
-
-// runsRelease reports whether a machine that has annotations in some version runs a release, or did so last. Those are
-// not instrumented.
-func (h *Harness) runsRelease() bool {
-	for i := range h.Machines {
-		var annotated, release bool
-		for _, version := range h.Machines[i].Versions {
-			if !strings.Contains(version, "@") {
-				annotated = true
-			} else if h.lives[1+i].program.File == spec.ProgramFile(version) {
-				release = true
-			}
-		}
-		if annotated && release {
-			return true
-		}
-	}
-	return false
 }
 
 // dropObligations is called when the process of a machine has ended.
-func (h *Harness) dropObligations(m int, at time.Duration) {
-	if h.auditor != nil {
-		h.auditor.deaths[m]++
-		h.auditor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != probe.SurvivesCrash })
-		h.reviewObligations(at)
+func (ob *obligations) dropObligations(m int, at time.Duration) {
+	if ob.auditor != nil {
+		ob.auditor.deaths[m]++
+		ob.auditor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != probe.SurvivesCrash })
+		ob.reviewObligations(at)
 	}
 }
 
-func (h *Harness) obligationEnded(o *obligation, end outcome) {
-	h.traceObligation(o, end.machine, end.at, func() string {
+func (ob *obligations) obligationEnded(o *obligation, end outcome) {
+	ob.traceObligation(o, end.machine, end.at, func() string {
 		if end.how == probe.Met {
 			return fmt.Sprintf("met after %v", rounded(end.at-o.opened))
 		}
 		return end.how.String()
 	})
 	if nearMiss, ok := (probe.Run{}).Ended(o.id, end.how, end.took); ok {
-		h.visitFor(end.machine, end.at, nearMiss)
+		ob.triggers.visitFor(end.machine, end.at, nearMiss)
 	}
 	if end.how == probe.Late {
-		h.fail(o.check(), fmt.Sprintf("%s; not fulfilled%s within %v: from %v to %v, %s stayed up and connected",
-			h.origin(o), inParentheses(o.Consequents), o.Within, rounded(end.at-end.took), rounded(end.at), h.names.List(h.condition().members&^spec.Clients)))
+		ob.fail(o.check(), fmt.Sprintf("%s; not fulfilled%s within %v: from %v to %v, %s stayed up and connected",
+			ob.origin(o), inParentheses(o.Consequents), o.Within, rounded(end.at-end.took), rounded(end.at), ob.names.List(ob.condition().members&^spec.Clients)))
 	}
 }
 
@@ -232,8 +226,8 @@ func (h *Harness) obligationEnded(o *obligation, end outcome) {
 func (o *obligation) check() string { return string(o.Verb) + " " + o.Name }
 
 // origin says where and when an obligation was opened.
-func (h *Harness) origin(o *obligation) string {
-	text := fmt.Sprintf("opened on %s at %v%s", h.names[o.machine], rounded(o.opened), inParentheses(o.site))
+func (ob *obligations) origin(o *obligation) string {
+	text := fmt.Sprintf("opened on %s at %v%s", ob.names[o.machine], rounded(o.opened), inParentheses(o.site))
 	if o.key != "" {
 		text += ", by " + o.keyText()
 	}
@@ -248,8 +242,8 @@ func (o *obligation) keyText() string {
 }
 
 // traceObligation adds to the lane of a machine, if the timeline has annotations.
-func (h *Harness) traceObligation(o *obligation, m int, at time.Duration, what func() string) {
-	if !h.script.Watch.Annotations {
+func (ob *obligations) traceObligation(o *obligation, m int, at time.Duration, what func() string) {
+	if !ob.script.Watch.Annotations {
 		return
 	}
 	aside(func() {
@@ -263,17 +257,17 @@ func (h *Harness) traceObligation(o *obligation, m int, at time.Duration, what f
 
 // awaitObligations waits for those that are open when the checks are done, but not for later ones.
 // They may need the whole time of the recovery to have a majority.
-func (h *Harness) awaitObligations() {
+func (ob *obligations) awaitObligations() {
 	done := Now()
 	time.Sleep(lead) // for the reports that are on their way
-	for x := h.auditor; len(x.open) > 0 && x.open[0].opened <= done; h.poll(retryPause) {
-		if o := &x.open[0]; Now() > done+h.recovery()+o.Within {
-			why := fmt.Sprintf("%s; no majority has lasted for %v since (keep the servers from exiting, or shorten the time)", h.origin(o), o.Within)
+	for x := ob.auditor; len(x.open) > 0 && x.open[0].opened <= done; ob.recovery.poll(retryPause) {
+		if o := &x.open[0]; Now() > done+ob.outages.recovery()+o.Within {
+			why := fmt.Sprintf("%s; no majority has lasted for %v since (keep the servers from exiting, or shorten the time)", ob.origin(o), o.Within)
 			lifecycle(o.check() + ": not decided: " + why)
-			h.block.Status.Tally.CannotDecide(o.check() + ": " + why)
+			ob.block.Status.Tally.CannotDecide(o.check() + ": " + why)
 			return
 		}
-		h.block.Status.Progress++
+		ob.block.Status.Progress++
 	}
 }
 

@@ -19,6 +19,10 @@ type outages struct {
 	total   time.Duration   // their lengths
 	open    []time.Duration // when those without one have begun
 	ticking bool
+
+	*runContext
+	meter   *meter
+	permits *permits
 }
 
 const (
@@ -35,83 +39,53 @@ const (
 )
 
 // noteStep is called when a step acts.
-func (h *Harness) noteStep(s *compiled.Step, at time.Duration) {
-	h.givePermitsFor(s, at)
-	if h.acted = at; at < h.over {
-		h.notify()
+func (ou *outages) noteStep(s *compiled.Step, at time.Duration) {
+	ou.permits.givePermitsFor(s, at)
+	if ou.acted = at; at < ou.over {
+		ou.notify()
 	}
 	if !s.Outage {
 		return
 	}
 	if s.Lasts < 0 {
-		h.open = append(h.open, at)
+		ou.open = append(ou.open, at)
 	} else {
-		h.over, h.total = max(h.over, at+s.Lasts), h.total+s.Lasts
+		ou.over, ou.total = max(ou.over, at+s.Lasts), ou.total+s.Lasts
 	}
-	if !h.ticking {
-		h.ticking = true
-		h.tick()
+	if !ou.ticking {
+		ou.ticking = true
+		ou.tick()
 	}
 }
 
 // tick shows the executor that simulated time passes, however much real time that takes.
-func (h *Harness) tick() {
-	h.block.Status.Progress++
-	h.checkCost("")
-	h.measure()
-	time.AfterFunc(progressTime, h.tick)
-}
-
-// backOff is a client's further pause during an outage. It doubles with each operation, and ends
-// with the next step.
-func (h *Harness) backOff() {
-	if h.over <= h.acted {
-		return
-	}
-	now, acted := Now(), h.acted
-	until := min(now+(now-acted-busyTime), h.over-wakeTime)
-	for h.acted == acted && Now() < until {
-		h.awaitChange(until)
-	}
-}
-
-// keepQuiet holds back a client until an outage is over, if the scenario has the line "outages quiet".
-func (h *Harness) keepQuiet() {
-	for h.script.QuietOutages && Now() < h.over {
-		sleepUntil(h.over)
-	}
+func (ou *outages) tick() {
+	ou.block.Status.Progress++
+	ou.meter.checkCost("")
+	ou.meter.measure()
+	time.AfterFunc(progressTime, ou.tick)
 }
 
 // stepDeadline returns until when a step waits for its trigger or its machines, from now on.
-func (h *Harness) stepDeadline() time.Duration { return max(Now(), h.over) + h.script.Timeout }
+func (ou *outages) stepDeadline() time.Duration { return max(Now(), ou.over) + ou.script.Timeout }
 
 // closeOutages notes that the faults end at some time.
-func (h *Harness) closeOutages(end time.Duration) {
-	for _, began := range h.open {
-		h.total += end - began
+func (ou *outages) closeOutages(end time.Duration) {
+	for _, began := range ou.open {
+		ou.total += end - began
 	}
-	h.open, h.block.Status.FaultsEnd = nil, end
+	ou.open, ou.block.Status.FaultsEnd = nil, end
 }
 
 // recovery returns how long the cluster may take to recover.
-func (h *Harness) recovery() time.Duration {
-	return min(cmp.Or(h.script.Recovery, *h.Recovery), *h.Recovery) + backOffFactor*h.total
-}
-
-// retryAfter returns the usual pause before the next attempt of a check. It grows in the time that
-// outages have added.
-func (h *Harness) retryAfter() time.Duration {
-	if h.total == 0 {
-		return retryPause
-	}
-	const attemptsPerDoubling = 8
-	return max(retryPause, (Now()-h.end)/attemptsPerDoubling)
+func (ou *outages) recovery() time.Duration {
+	return min(cmp.Or(ou.script.Recovery, *ou.Recovery), *ou.Recovery) + backOffFactor*ou.total
 }
 
 // NoteViolated tells the executor if it is a client that reports a violation after an outage. H is
 // nil in the process of a server.
 func (h *Harness) NoteViolated(check string) {
-	if h == nil || !h.ticking {
+	if h == nil || !h.outages.ticking {
 		return
 	}
 	if m, _ := Machine(); m == 0 {

@@ -41,6 +41,6 @@ func forgetTail() {
 }
 
 // lastMessage returns the last message of the current or latest process of a machine.
-func (h *Harness) lastMessage(m int) logline.Message {
-	return logline.Last(tailOf(outputOf(h.shared, m)))
+func (ms *machines) lastMessage(m int) logline.Message {
+	return logline.Last(tailOf(outputOf(ms.shared, m)))
 }

@@ -24,10 +24,10 @@ type passageLog struct {
 	sent int // reports
 
 	// These are only in the process of the harness.
-	harness  *Harness
-	judge    *judge          // nil until the first report has come
-	own      []passageReport // those of the harness that are on their way
-	requests uint64          // that have begun
+	suspicions *suspicions
+	judge      *judge          // nil until the first report has come
+	own        []passageReport // those of the harness that are on their way
+	requests   uint64          // that have begun
 
 	timer    *time.Timer   // calls reportFaults
 	reported time.Duration // the faults until then have been reported
@@ -108,14 +108,14 @@ type Request struct {
 // BeginRequest reports that an operation begins at a machine, unless that is down. If no server has that name, it begins
 // at the clients.
 func BeginRequest(operation, machine string) Request {
-	h := passages.harness
-	if h == nil || !(probe.Run{}).Awaits(probe.PlaceRequest) && !(probe.Run{}).Awaits(probe.PlaceAnswer) {
+	su := passages.suspicions
+	if su == nil || !(probe.Run{}).Awaits(probe.PlaceRequest) && !(probe.Run{}).Awaits(probe.PlaceAnswer) {
 		return Request{}
 	}
 	passages.requests++
-	m := max(0, h.names.Number(machine))
+	m := max(0, su.names.Number(machine))
 	r := Request{[probe.MaxValues]uint64{probe.TextValue(operation), passages.requests}, spec.Only(m)}
-	if m == 0 || h.lives[m].up {
+	if m == 0 || su.machines.lives[m].up {
 		reportEvent(probe.Passage{Place: probe.PlaceRequest, Values: r.values}, r.on)
 	}
 	return r
@@ -127,14 +127,14 @@ func (r Request) Answer() {
 }
 
 // awaitFaults makes sure that reportFaults is called when the next fault begins or ends that is an event of the world.
-func (h *Harness) awaitFaults() {
+func (su *suspicions) awaitFaults() {
 	awaits := probe.Run{}.Awaits
 	if !awaits(probe.PlacePartition) && !awaits(probe.PlaceHeal) && !awaits(probe.PlacePowerCut) {
 		return
 	}
 	next := time.Duration(compiled.Open)
-	for i := range h.faults {
-		f := &h.faults[i]
+	for i := range su.plan.faults {
+		f := &su.plan.faults[i]
 		for _, at := range [...]time.Duration{f.At, f.Until} {
 			if (f.Kind == abi.Partition || f.Kind == abi.PowerCut) && at > passages.reported {
 				next = min(next, at)
@@ -145,19 +145,19 @@ func (h *Harness) awaitFaults() {
 		passages.timer.Stop()
 	}
 	if next < compiled.Open {
-		passages.timer = time.AfterFunc(next-Now(), h.reportFaults)
+		passages.timer = time.AfterFunc(next-Now(), su.reportFaults)
 	}
 }
 
 // reportFaults reports the partitions that have begun or ended, and the power cuts of machines that were down already.
-func (h *Harness) reportFaults() {
+func (su *suspicions) reportFaults() {
 	now := Now()
 	var unpowered, isolated, stillCut spec.Set
-	for i := range h.faults {
-		f := &h.faults[i]
+	for i := range su.plan.faults {
+		f := &su.plan.faults[i]
 		hasBegun := passages.reported < f.At && f.At <= now
 		if f.Kind == abi.PowerCut && hasBegun {
-			unpowered |= f.From &^ h.upServers()
+			unpowered |= f.From &^ su.health.upServers()
 		}
 		if f.Kind != abi.Partition || f.From == 0 || f.To == 0 {
 			continue
@@ -174,7 +174,7 @@ func (h *Harness) reportFaults() {
 	reportEvent(probe.Passage{Place: probe.PlacePowerCut}, unpowered)
 	reportEvent(probe.Passage{Place: probe.PlacePartition}, isolated)
 	reportEvent(probe.Passage{Place: probe.PlaceHeal}, cut&^stillCut)
-	h.awaitFaults()
+	su.awaitFaults()
 }
 
 // smallerSide returns the side with fewer machines, or both if they are equal.

@@ -21,6 +21,8 @@ type permits struct {
 	offered   chan struct{} // nil unless permits are being given
 	idlePause time.Duration // from the latest permit to the next, unless a step or the end of a fault comes first
 	idleTimer *time.Timer   // ends that pause
+
+	*runContext
 }
 
 const (
@@ -37,70 +39,70 @@ const (
 )
 
 // beginPermits is called before the clients start.
-func (h *Harness) beginPermits() {
-	if !h.script.NearSteps {
+func (pm *permits) beginPermits() {
+	if !pm.script.NearSteps {
 		return
 	}
-	h.offered = make(chan struct{}, permitsAfterFault)
-	h.idlePause = max(firstIdlePause, h.script.Think)
-	h.idleTimer = time.AfterFunc(h.idlePause, h.giveIdlePermit)
+	pm.offered = make(chan struct{}, permitsAfterFault)
+	pm.idlePause = max(firstIdlePause, pm.script.Think)
+	pm.idleTimer = time.AfterFunc(pm.idlePause, pm.giveIdlePermit)
 }
 
 // endPermits releases the clients that wait for a permit, when the faults are over.
-func (h *Harness) endPermits() {
-	if h.offered == nil {
+func (pm *permits) endPermits() {
+	if pm.offered == nil {
 		return
 	}
-	h.idleTimer.Stop()
-	close(h.offered)
-	h.offered = nil
+	pm.idleTimer.Stop()
+	close(pm.offered)
+	pm.offered = nil
 }
 
 // isPaced reports whether a client needs permits. Only those of stock workloads do, since nobody knows what
 // a harness's own client has to do in time.
-func (h *Harness) isPaced(client int) bool {
-	return slices.Contains(h.Paced, client)
+func (pm *permits) isPaced(client int) bool {
+	return slices.Contains(pm.Paced, client)
 }
 
 // awaitPermit returns when a client may make its next operation, or when the faults are over.
-func (h *Harness) awaitPermit() {
-	if h.offered == nil {
+func (pm *permits) awaitPermit() {
+	if pm.offered == nil {
 		return
 	}
-	<-h.offered
-	time.Sleep(time.Duration(rand.Int63n(int64(h.script.Think)) >> uint(rand.Intn(startDelayScales))))
+	<-pm.offered
+	time.Sleep(time.Duration(rand.Int63n(int64(pm.script.Think)) >> uint(rand.Intn(startDelayScales))))
 }
 
 // givePermitsFor gives the permit of a step that acts at some time, and arranges those at the end of its fault.
 // A machine that is down gives its permits when it starts.
-func (h *Harness) givePermitsFor(s *compiled.Step, at time.Duration) {
-	if h.offered == nil {
+func (pm *permits) givePermitsFor(s *compiled.Step, at time.Duration) {
+	if pm.offered == nil {
 		return
 	}
 	if s.Verb == scenario.Heal {
-		h.givePermits(permitsAfterFault)
+		pm.givePermits(permitsAfterFault)
 		return
 	}
-	h.givePermits(1)
+	pm.givePermits(1)
 	if s.Lasts > 0 && !s.Action().Has(fault.Crashes) && !s.Action().Has(fault.AtStart) {
-		time.AfterFunc(s.End(at)-Now(), func() { h.givePermits(permitsAfterFault) })
+		time.AfterFunc(s.End(at)-Now(), func() { pm.givePermits(permitsAfterFault) })
 	}
 }
 
 // givePermits gives n permits, and begins again with the shortest pause.
-func (h *Harness) givePermits(n int) { h.offerPermits(n, max(firstIdlePause, h.script.Think)) }
+func (pm *permits) givePermits(n int) { pm.offerPermits(n, max(firstIdlePause, pm.script.Think)) }
 
 // giveIdlePermit gives the permit at the end of a pause, and doubles the pause.
-func (h *Harness) giveIdlePermit() { h.offerPermits(1, 2*h.idlePause) }
+func (pm *permits) giveIdlePermit() { pm.offerPermits(1, 2*pm.idlePause) }
 
 // offerPermits gives n permits now, and one more after a pause.
-func (h *Harness) offerPermits(n int, pause time.Duration) {
-	if h.offered == nil {
+func (pm *permits) offerPermits(n int, pause time.Duration) {
+	if pm.offered == nil {
 		return
 	}
-	for ; n > 0 && len(h.offered) < cap(h.offered); n-- {
-		h.offered <- struct{}{}
+	for ; n > 0 && len(pm.offered) < cap(pm.offered); n-- {
+		pm.offered <- struct{}{}
 	}
-	h.idlePause = pause
-	h.idleTimer.Reset(pause)
+	pm.idlePause = pause
+	pm.idleTimer.Reset(pause)
 }

@@ -58,8 +58,8 @@ func (p *plan) Faultless() bool {
 	return true
 }
 
-// held returns until when the crashes that have begun keep a machine down.
-func (p *plan) held(machine int, now time.Duration) (until time.Duration) {
+// downUntil returns until when the crashes that have begun keep a machine down.
+func (p *plan) downUntil(machine int, now time.Duration) (until time.Duration) {
 	for _, f := range p.faults {
 		if f.From.Has(machine) && f.At <= now && f.HoldsDown() {
 			until = max(until, f.Until)

@@ -3,6 +3,7 @@
 package player
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -20,53 +21,61 @@ type readiness struct {
 	served time.Duration // when a server was first known to have answered a client, or 0
 	worked bool          // a call or an operation has succeeded
 
-	tooEarly time.Duration // the time of the latest step that has found the cluster starting
+	readyWaived bool          // clients no longer wait for machines to be ready
+	tooEarly    time.Duration // the time of the latest step that has found the cluster starting
+
+	*runContext
+	following *following
+	machines  *machines
+	plan      *plan
+	recovery  *recovery
+	requests  *requests
 }
 
 // readySince returns when the process of a machine became ready, or 0. That is when it printed the text that the
 // harness has given to Cluster.Ready, or without such a text, when it began to listen.
-func (h *Harness) readySince(m int) time.Duration {
-	l := &h.lives[m]
+func (rd *readiness) readySince(m int) time.Duration {
+	l := &rd.machines.lives[m]
 	switch {
 	case !l.up:
 		return 0
-	case hasReadyText(h.Machines[m-1]):
+	case hasReadyText(rd.Machines[m-1]):
 		return l.announced
 	}
-	return time.Duration(h.block.Credit.Listened[m])
+	return time.Duration(rd.block.Credit.Listened[m])
 }
 
 func hasReadyText(m spec.Machine) bool { return len(m.Readiness) > 0 }
 
 // isStarting reports whether a machine is up, and is yet to become ready. A machine that has no ready text and has
 // never listened does not count, because it may be no server at all.
-func (h *Harness) isStarting(m int) bool {
-	l := &h.lives[m]
-	getsReady := hasReadyText(h.Machines[m-1]) || l.wasReady
-	return l.up && !l.leaves && getsReady && h.readySince(m) == 0
+func (rd *readiness) isStarting(m int) bool {
+	l := &rd.machines.lives[m]
+	getsReady := hasReadyText(rd.Machines[m-1]) || l.wasReady
+	return l.up && !l.leaves && getsReady && rd.readySince(m) == 0
 }
 
 // clusterReadySince returns since when all running servers are ready and the set-up is done, or 0. If any machine has a
 // ready text, only such machines count. Otherwise a machine that does not listen is taken to be ready once a client has
 // got an answer.
-func (h *Harness) clusterReadySince() time.Duration {
-	since := h.block.Status.SetUp
-	if len(h.Setup) > 0 && since == 0 {
+func (rd *readiness) clusterReadySince() time.Duration {
+	since := rd.block.Status.SetUp
+	if len(rd.Setup) > 0 && since == 0 {
 		return 0
 	}
-	byText := slices.ContainsFunc(h.Machines, hasReadyText)
+	byText := slices.ContainsFunc(rd.Machines, hasReadyText)
 	someReady := false
-	for m := 1; m < len(h.names); m++ {
-		if byText && !hasReadyText(h.Machines[m-1]) {
+	for m := 1; m < len(rd.names); m++ {
+		if byText && !hasReadyText(rd.Machines[m-1]) {
 			continue
 		}
-		if l := &h.lives[m]; !l.up {
+		if l := &rd.machines.lives[m]; !l.up {
 			since = max(since, l.ended) // until then, the machine may have been starting
 			continue
 		}
-		ready := h.readySince(m)
+		ready := rd.readySince(m)
 		if ready == 0 && !byText {
-			ready = h.served
+			ready = rd.served
 		}
 		if ready == 0 {
 			return 0
@@ -83,42 +92,42 @@ func (h *Harness) clusterReadySince() time.Duration {
 // ready returns when the cluster was first ready, or 0 if it has not been. The first call that finds it ready records
 // the time. The harness is not notified when a server listens, so it has to call ready before a machine starts or ends,
 // or it could miss that the cluster was ready.
-func (h *Harness) ready() time.Duration {
-	status := &h.block.Status
+func (rd *readiness) ready() time.Duration {
+	status := &rd.block.Status
 	if status.Ready != 0 {
 		return status.Ready
 	}
-	if since := h.clusterReadySince(); since != 0 {
+	if since := rd.clusterReadySince(); since != 0 {
 		// The harness prepares a step shortly before its time, by lead. The margin lets a step at the recorded time find
 		// the cluster ready even then. That time must also follow every step that has found the cluster starting.
 		const margin = 3 * lead
-		earliest := max(since+margin, h.tooEarly)
+		earliest := max(since+margin, rd.tooEarly)
 		status.Ready = earliest.Truncate(time.Millisecond) + time.Millisecond
-		h.followStart()
+		rd.following.followStart()
 	}
 	return status.Ready
 }
 
 // hasStarted reports whether the cluster has been ready at any time.
-func (h *Harness) hasStarted() bool { return h.ready() != 0 }
+func (rd *readiness) hasStarted() bool { return rd.ready() != 0 }
 
 // noteServed is called with the present time if a server has answered a client.
-func (h *Harness) noteServed(now time.Duration) {
-	if h.served == 0 {
-		h.served = now
+func (rd *readiness) noteServed(now time.Duration) {
+	if rd.served == 0 {
+		rd.served = now
 	}
-	h.ready() // record the time, if this answer has made the cluster ready
+	rd.ready() // record the time, if this answer has made the cluster ready
 }
 
 // noteEffects records the effects of a step that is about to act on the given machines. It also marks the steps that
 // overlap a fault as disturbed.
-func (h *Harness) noteEffects(s *compiled.Step, on spec.Set, at time.Duration) {
-	status := &h.block.Status
-	status.Achieved[s.Number] = h.situation(on, at)
+func (rd *readiness) noteEffects(s *compiled.Step, on spec.Set, at time.Duration) {
+	status := &rd.block.Status
+	status.Achieved[s.Number] = rd.situation(on, at)
 	isActive := func(f compiled.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at }
-	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, isActive)
+	status.Disturbed[s.Number] = slices.ContainsFunc(rd.plan.faults, isActive)
 	if isFault(s) {
-		for _, c := range h.running {
+		for _, c := range rd.requests.running {
 			status.Disturbed[c.step.Number] = true
 		}
 	}
@@ -128,26 +137,61 @@ func (h *Harness) noteEffects(s *compiled.Step, on spec.Set, at time.Duration) {
 func isFault(s *compiled.Step) bool { return s.Action().Kind != 0 }
 
 // situation returns the effects of a step that depend only on the state in which it finds the cluster.
-func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
-	if h.worked {
+func (rd *readiness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
+	if rd.worked {
 		e |= scenario.FollowedWork
 	}
-	if h.hasStarted() && h.meetsReady(on, at) {
+	if rd.hasStarted() && rd.meetsReady(on, at) {
 		e |= scenario.WasReady
 	}
 	return e
 }
 
 // meetsReady reports whether one of the given machines is ready at a time, while no server is starting.
-func (h *Harness) meetsReady(on spec.Set, at time.Duration) bool {
+func (rd *readiness) meetsReady(on spec.Set, at time.Duration) bool {
 	meets := on == spec.Clients // the clients are always ready
-	for m := 1; m < len(h.names); m++ {
-		if h.isStarting(m) {
+	for m := 1; m < len(rd.names); m++ {
+		if rd.isStarting(m) {
 			return false
 		}
 		if !meets && on.Has(m) {
-			meets = h.readySince(m) != 0 && h.held(m, at) <= at // no crash keeps it down
+			meets = rd.readySince(m) != 0 && rd.plan.downUntil(m, at) <= at // no crash keeps it down
 		}
 	}
 	return meets
+}
+
+// awaitReady holds a client back while a machine is starting.
+func (rd *readiness) awaitReady() {
+	for m := 1; m < len(rd.names); m++ {
+		for rd.machines.lives[m].starting() && !rd.readyWaived {
+			rd.awaitChange(compiled.Forever)
+		}
+	}
+}
+
+// checkReady waits until all machines are ready, but for those that stay down.
+func (rd *readiness) checkReady() {
+	if len(rd.Patterns) == 0 {
+		return
+	}
+	if !rd.MayLeaveOut(spec.ReadyCheck) {
+		rd.recovery.await(spec.Check{Name: spec.ReadyCheck, Holds: rd.unready})
+	}
+	rd.readyWaived = true
+	rd.notify()
+}
+
+func (rd *readiness) unready() error {
+	for _, m := range (rd.names.Servers() &^ rd.machines.lost()).Numbers() {
+		l, name := &rd.machines.lives[m], rd.names[m]
+		switch {
+		case l.leaves:
+		case l.starting():
+			return fmt.Errorf("%s has not printed %q within c.Recovery%s", name, l.awaited[0], rd.machines.lastMessage(m).Quote(name))
+		case !l.up && len(rd.Machines[m-1].Readiness) > 0:
+			return fmt.Errorf("%s is down after start number %d%s", name, len(l.starts), rd.machines.lastMessage(m).Quote(name))
+		}
+	}
+	return nil
 }

@@ -30,14 +30,14 @@ const (
 )
 
 // prepareRestart is called before every start of a machine but the first.
-func (h *Harness) prepareRestart(m int) {
-	l := &h.lives[m]
-	for _, f := range h.faults {
+func (ms *machines) prepareRestart(m int) {
+	l := &ms.lives[m]
+	for _, f := range ms.plan.faults {
 		l.lostPower = l.lostPower || f.Kind == abi.PowerCut && f.From.Has(m) && l.began <= f.At && f.At <= Now()
 	}
 	if l.lostPower {
 		l.lostPower, l.booted = false, Now()
-		h.clearMemory(m)
+		ms.clearMemory(m)
 	}
 	words := fmt.Sprintf("pid=%d,booted=%d", firstPID+len(l.starts)%mostPIDs*pidSpacing, l.booted)
 	l.program.Env = slices.Clone(l.program.Env)
@@ -50,14 +50,14 @@ func (h *Harness) prepareRestart(m int) {
 
 // clearMemory removes the files that a machine had in memory. Those of the harness come back, as the
 // configuration of a service does.
-func (h *Harness) clearMemory(m int) {
-	root := control.OwnDir().Files(h.names[m])
+func (ms *machines) clearMemory(m int) {
+	root := control.OwnDir().Files(ms.names[m])
 	for _, dir := range inMemory {
-		must(emptyDir(root, dir, h.Machines[m-1].Volumes))
+		must(emptyDir(root, dir, ms.Machines[m-1].Volumes))
 	}
-	for _, p := range h.Files[:h.lives[m].provided] {
-		if p.Machine == h.names[m] && isBelowOneOf(path.Clean(p.Name), inMemory) {
-			h.install(p)
+	for _, p := range ms.Files[:ms.lives[m].provided] {
+		if p.Machine == ms.names[m] && isBelowOneOf(path.Clean(p.Name), inMemory) {
+			ms.install(p)
 		}
 	}
 }

@@ -24,6 +24,11 @@ type requests struct {
 	setupErr error      // of its latest attempt
 	running  []*request // in the order of their steps
 	made     []string   // the resources of the requests that have succeeded
+
+	*runContext
+	meter     *meter
+	readiness *readiness
+	recovery  *recovery
 }
 
 // A request is one use of an operation, on one machine.
@@ -45,115 +50,115 @@ func ownBlock() *control.Block {
 }
 
 // setUp calls each function of Setup until it succeeds.
-func (h *Harness) setUp() {
-	h.awaitReady()
-	for _, do := range h.Setup {
+func (rq *requests) setUp() {
+	rq.readiness.awaitReady()
+	for _, do := range rq.Setup {
 		var b backoff
-		for h.setupErr = do(); h.setupErr != nil; h.setupErr = do() {
-			h.pauseAfter(&b, retryPause)
+		for rq.setupErr = do(); rq.setupErr != nil; rq.setupErr = do() {
+			rq.recovery.pauseAfter(&b, retryPause)
 		}
-		h.makeUp(&b)
+		rq.recovery.makeUp(&b)
 	}
-	h.begun, h.block.Status.SetUp = true, Now()
-	h.ready()
-	h.notify()
+	rq.begun, rq.block.Status.SetUp = true, Now()
+	rq.readiness.ready()
+	rq.notify()
 }
 
 // awaitSetup holds back a client or a request until it may begin. The goroutine stays in the
 // background, also if it reads replies from a connection that it shares with a request.
-func (h *Harness) awaitSetup() {
+func (rq *requests) awaitSetup() {
 	workOnlyFor(0)
-	if len(h.Setup) == 0 && !h.begun {
-		h.awaitReady()
-		h.begun = true
+	if len(rq.Setup) == 0 && !rq.begun {
+		rq.readiness.awaitReady()
+		rq.begun = true
 	}
-	for !h.begun {
-		h.awaitChange(compiled.Forever)
+	for !rq.begun {
+		rq.awaitChange(compiled.Forever)
 	}
 }
 
 // do is the effect of a step that calls an operation.
-func (h *Harness) do(s *compiled.Step, at time.Duration, on spec.Set) {
-	o, machines := &h.Operations[s.Amount], h.names.Of(on)
+func (rq *requests) do(s *compiled.Step, at time.Duration, on spec.Set) {
+	o, machines := &rq.Operations[s.Amount], rq.names.Of(on)
 	pending := len(machines)
 	for _, machine := range machines {
 		if !o.Searched {
-			number := h.names.Number(machine)
-			time.AfterFunc(at-Now(), func() { h.callUnsearched(s, number) })
+			number := rq.names.Number(machine)
+			time.AfterFunc(at-Now(), func() { rq.callUnsearched(s, number) })
 			continue
 		}
 		c := &request{o, s, machine, &pending}
-		h.running = append(h.running, c)
-		time.AfterFunc(at-Now(), func() { h.call(c) })
+		rq.running = append(rq.running, c)
+		time.AfterFunc(at-Now(), func() { rq.call(c) })
 	}
 }
 
 // callUnsearched calls an operation that is for scenarios only, and so has no result.
-func (h *Harness) callUnsearched(s *compiled.Step, machine int) {
+func (rq *requests) callUnsearched(s *compiled.Step, machine int) {
 	workOnlyFor(control.RequestOf(s.Number))
-	h.block.Credit.Calls[control.RequestOf(s.Number)]++
-	h.perform(&h.Operations[s.Amount], h.names[machine], nil)
-	h.block.Credit.Calls[control.RequestOf(s.Number)]--
+	rq.block.Credit.Calls[control.RequestOf(s.Number)]++
+	rq.perform(&rq.Operations[s.Amount], rq.names[machine], nil)
+	rq.block.Credit.Calls[control.RequestOf(s.Number)]--
 }
 
 // call makes a request, and leaves its result for the search.
-func (h *Harness) call(c *request) {
-	for h.awaitSetup(); h.followsMaker(c); {
-		h.awaitChange(compiled.Forever)
+func (rq *requests) call(c *request) {
+	for rq.awaitSetup(); rq.followsMaker(c); {
+		rq.awaitChange(compiled.Forever)
 	}
-	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
+	result, text := &rq.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
 	began, how := Now(), wire.Succeeded
-	turns := control.TurnsMade(h.head)
+	turns := control.TurnsMade(rq.head)
 	invocation := Invoke(c.Name, c.machine)
-	switch err := h.attempt(c).(type) {
+	switch err := rq.attempt(c).(type) {
 	case nil:
 		now := Now()
-		result.Succeed(now-began, control.TurnsMade(h.head)-turns)
-		h.Succeeded(now)
-		h.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
+		result.Succeed(now-began, control.TurnsMade(rq.head)-turns)
+		rq.meter.Succeeded(now)
+		rq.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
 		lifecycle(text)
 	case spec.NotCalled:
 		result.Fail(err.Error())
 		how = wire.Rejected
 		lifecycle(text + ": not called, as " + err.Error())
-		h.noteNotCalled(c, err)
+		rq.noteNotCalled(c, err)
 	default:
 		message := err.Error()
 		if result.Fail(message); !c.OfWorkload {
-			h.block.Status.Tally.Errors.Count(message)
+			rq.block.Status.Tally.Errors.Count(message)
 		}
 		how = wire.Indeterminate
 		lifecycle(text + ": " + message)
 	}
 	invocation.Complete(how)
-	h.finished(c)
-	h.check(h.Always)
+	rq.finished(c)
+	rq.recovery.check(rq.Always)
 }
 
 // attempt calls the function of an operation, unless it is for other machines or nothing has made what it
 // needs. Neither a variation nor shrinking can know who will have a role, or which calls will succeed.
-func (h *Harness) attempt(c *request) error {
+func (rq *requests) attempt(c *request) error {
 	if !c.IsFor(c.machine) {
 		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
 	}
-	if c.Needs != "" && !slices.Contains(h.made, c.Needs) && !slices.Contains(h.Hints, c.Needs) {
+	if c.Needs != "" && !slices.Contains(rq.made, c.Needs) && !slices.Contains(rq.Hints, c.Needs) {
 		return spec.NotCalled{Err: fmt.Errorf("no call has made its %s", c.Needs)}
 	}
 	workOnlyFor(control.RequestOf(c.step.Number))
-	h.block.Credit.Calls[control.RequestOf(c.step.Number)]++
-	err := h.perform(c.Operation, c.machine, c.step.Args.Unpack())
-	h.block.Credit.Calls[control.RequestOf(c.step.Number)]--
+	rq.block.Credit.Calls[control.RequestOf(c.step.Number)]++
+	err := rq.perform(c.Operation, c.machine, c.step.Args.Unpack())
+	rq.block.Credit.Calls[control.RequestOf(c.step.Number)]--
 	workOnlyFor(0) // the checks that follow are no part of the request
 	for _, resource := range c.Makes {
-		if err == nil && !slices.Contains(h.made, resource) {
-			h.made = append(h.made, resource)
+		if err == nil && !slices.Contains(rq.made, resource) {
+			rq.made = append(rq.made, resource)
 		}
 	}
 	return err
 }
 
 // perform calls the function of an operation, and tells the suspicions. A workload does the latter itself.
-func (h *Harness) perform(o *spec.Operation, machine string, args scenario.Choices) error {
+func (rq *requests) perform(o *spec.Operation, machine string, args scenario.Choices) error {
 	var r Request
 	if !o.OfWorkload {
 		r = BeginRequest(o.Name, machine)
@@ -166,9 +171,9 @@ func (h *Harness) perform(o *spec.Operation, machine string, args scenario.Choic
 }
 
 // noteNotCalled records that a step has had no effect, once that is so on all its machines.
-func (h *Harness) noteNotCalled(c *request, why error) {
+func (rq *requests) noteNotCalled(c *request, why error) {
 	if *c.pending--; *c.pending == 0 {
-		h.block.Status.Idle++
+		rq.block.Status.Idle++
 		recordIdle(c.step, control.NotCalled, c.machine, why.Error())
 	}
 }
@@ -188,33 +193,33 @@ func (m *requests) followsMaker(c *request) bool {
 }
 
 // finished notes that a request has returned.
-func (h *Harness) finished(c *request) {
-	i := slices.Index(h.running, c)
-	h.running = slices.Delete(h.running, i, i+1)
+func (rq *requests) finished(c *request) {
+	i := slices.Index(rq.running, c)
+	rq.running = slices.Delete(rq.running, i, i+1)
 	if len(c.Makes) > 0 {
-		h.notify()
+		rq.notify()
 	}
 }
 
 // setsUpInTime waits for the set-up, and reports whether it is done by the end of the recovery.
-func (h *Harness) setsUpInTime() bool {
-	for len(h.Setup) > 0 && !h.begun {
-		if h.setupErr != nil && Now() >= h.Deadline() {
+func (rq *requests) setsUpInTime() bool {
+	for len(rq.Setup) > 0 && !rq.begun {
+		if rq.setupErr != nil && Now() >= rq.recovery.Deadline() {
 			return false
 		}
-		h.poll(retryPause)
+		rq.recovery.poll(retryPause)
 	}
 	return true
 }
 
 // awaitRequests waits for the set-up, and for the requests that are still running. The final checks
 // could not tell what those have done.
-func (h *Harness) awaitRequests() {
-	if !h.setsUpInTime() {
-		h.fail(setupCheck, h.setupErr.Error())
+func (rq *requests) awaitRequests() {
+	if !rq.setsUpInTime() {
+		rq.fail(setupCheck, rq.setupErr.Error())
 		os.Exit(0) // the failure is known, and no check can do without the set-up
 	}
-	for len(h.running) > 0 {
-		h.poll(retryPause) // until the harness is stuck
+	for len(rq.running) > 0 {
+		rq.recovery.poll(retryPause) // until the harness is stuck
 	}
 }

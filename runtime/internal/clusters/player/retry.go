@@ -45,10 +45,10 @@ func (b *backoff) next(usual, left time.Duration) time.Duration {
 func (b *backoff) owesLastTry(deadline time.Duration) bool { return b.began != 0 && b.began < deadline }
 
 // pauseAfter waits after an attempt that has failed, and returns for how long.
-func (h *Harness) pauseAfter(b *backoff, usual time.Duration) time.Duration {
-	if h.block.Status.Healed && b.fail() {
+func (rv *recovery) pauseAfter(b *backoff, usual time.Duration) time.Duration {
+	if rv.block.Status.Healed && b.fail() {
 		now := Now()
-		usual = b.next(usual, h.Deadline()-now)
+		usual = b.next(usual, rv.Deadline()-now)
 		b.began = now + usual
 	}
 	time.Sleep(usual)
@@ -65,9 +65,9 @@ func (b *backoff) explain(check string) {
 
 // makeUp is called when an attempt has succeeded. Without the back-off an earlier one might have, so
 // the later checks get that time in addition.
-func (h *Harness) makeUp(b *backoff) {
+func (rv *recovery) makeUp(b *backoff) {
 	if b.extra > 0 {
-		h.overslept += b.extra
-		h.watchdog.Reset(h.untilStuck())
+		rv.overslept += b.extra
+		rv.watchdog.Reset(rv.untilStuck())
 	}
 }

@@ -18,6 +18,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
+// suspicions reports the events of the world (passages.go), and makes visits of what its judge matches.
+type suspicions struct {
+	*runContext
+	health   *health
+	machines *machines
+	plan     *plan
+	triggers *triggers
+}
+
 // A judge matches the passages of all machines with the suspicions. The harness makes visits of what comes of that: of
 // each stage that a run passes, of its near misses, and of the records of its max or min.
 type judge struct {
@@ -50,7 +59,7 @@ func (l *passageLog) ownJudge() *judge {
 }
 
 // passed takes the report of a machine if it is about a passage, and says whether it was.
-func (h *Harness) passed(from int, at time.Duration, message string) bool {
+func (su *suspicions) passed(from int, at time.Duration, message string) bool {
 	var r passageReport
 	if copy(control.BytesOf(&r), message); r.Call != passageCall {
 		return false
@@ -63,62 +72,62 @@ func (h *Harness) passed(from int, at time.Duration, message string) bool {
 	}
 	passages.ownJudge().moment++
 	for _, m := range r.on.Numbers() {
-		h.pass(m, at, &r)
+		su.pass(m, at, &r)
 	}
 	return true
 }
 
 // crashed matches the end of a process.
-func (h *Harness) crashed(m int, at time.Duration, lostPower bool) {
+func (su *suspicions) crashed(m int, at time.Duration, lostPower bool) {
 	if !(probe.Run{}).Awaits(probe.PlaceCrash) && !(probe.Run{}).Awaits(probe.PlacePowerCut) {
 		return
 	}
-	h.matchMisses(at)
+	su.matchMisses(at)
 	passages.ownJudge().moment++
 	if lostPower {
-		h.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlacePowerCut}})
+		su.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlacePowerCut}})
 	}
-	h.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlaceCrash}})
+	su.pass(m, at, &passageReport{passage: probe.Passage{Place: probe.PlaceCrash}})
 }
 
 // pass matches a passage of a machine, and makes its visits. It answers the machine if that stands still.
-func (h *Harness) pass(m int, at time.Duration, r *passageReport) {
-	violation := h.match(m, at, r.passage)
+func (su *suspicions) pass(m int, at time.Duration, r *passageReport) {
+	violation := su.match(m, at, r.passage)
 	j, fires := passages.judge, false
 	for _, name := range j.stages {
-		v, moment := abi.Visit{Name: monitor.Key(name)}, h.reporter.moment(m)
+		v, moment := abi.Visit{Name: monitor.Key(name)}, su.reporter.moment(m)
 		moment.Request = r.request
-		h.block.Monitor.See(&v, &probe.NamedVisit{Name: name}, moment)
-		if h.waiting != nil && matches(&h.shared.Trigger, &v) {
+		su.block.Monitor.See(&v, &probe.NamedVisit{Name: name}, moment)
+		if su.triggers.waiting != nil && matches(&su.shared.Trigger, &v) {
 			fires = true
-			h.block.Status.OnClients = h.block.Status.OnClients || m == 0 && !spec.Set(h.shared.Trigger.Machines).Has(0)
+			su.block.Status.OnClients = su.block.Status.OnClients || m == 0 && !spec.Set(su.shared.Trigger.Machines).Has(0)
 		}
 	}
-	h.failNever(m, violation)
+	su.failNever(m, violation)
 	for _, seen := range j.records {
-		h.visitFor(m, at, seen)
+		su.triggers.visitFor(m, at, seen)
 	}
 	if fires || r.Stops {
-		h.respond(m, &visitReport{Visit: r.Visit}, fires)
+		su.triggers.respond(m, &visitReport{Visit: r.Visit}, fires)
 	}
 }
 
 // match takes the attempts further that wait for a passage, in no simulated time.
-func (h *Harness) match(m int, at time.Duration, p probe.Passage) (violation *probe.Violation) {
+func (su *suspicions) match(m int, at time.Duration, p probe.Passage) (violation *probe.Violation) {
 	defer probe.Hide()()
 	j := passages.ownJudge()
-	p.Node, p.Moment = probe.TextValue(h.names[m]), j.moment
+	p.Node, p.Moment = probe.TextValue(su.names[m]), j.moment
 	j.stages, j.records = nil, nil
 	aside(func() {
 		j.matching = true
-		violation = probe.Run{}.Match(&p, func(a probe.Advance) { h.advanced(m, at, &p, a) })
+		violation = probe.Run{}.Match(&p, func(a probe.Advance) { su.advanced(m, at, &p, a) })
 		j.matching = false
 	})
 	return violation
 }
 
 // advanced notes the progress of a suspicion.
-func (h *Harness) advanced(m int, at time.Duration, p *probe.Passage, a probe.Advance) {
+func (su *suspicions) advanced(m int, at time.Duration, p *probe.Passage, a probe.Advance) {
 	j := passages.judge
 	s := j.suspicions[a.Suspicion]
 	if a.Distance > 0 {
@@ -129,15 +138,15 @@ func (h *Harness) advanced(m int, at time.Duration, p *probe.Passage, a probe.Ad
 	name, passes := compiled.StageName(s, a.Stage), &j.passes[a.Suspicion][a.Stage]
 	j.stages = append(j.stages, name)
 	*passes++
-	j.metRelease = j.metRelease || h.runsRelease()
+	j.metRelease = j.metRelease || su.machines.runsRelease()
 	if j.metRelease && slices.ContainsFunc(s.Stages[a.Stage].Unless, func(end probe.Stage) bool { return end.Place >= 0 }) {
 		cannotDecide("seq " + s.Name + ": a machine has run a release, which does not report the annotation after ! (leave out the versions with @)")
 	}
-	if h.script.Watch.Annotations {
+	if su.script.Watch.Annotations {
 		j.passed = append(j.passed, passedStage{*p, s, a.Stage, m, at})
 	}
 	switch {
-	case !h.script.Watch.Census || m == 0:
+	case !su.script.Watch.Census || m == 0:
 	case *passes <= censusCap:
 		record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, name, "")
 	case *passes == censusCap+1:
@@ -156,53 +165,53 @@ func (j *judge) takes(seen probe.NamedVisit) bool {
 }
 
 // failNever fails the run for a suspicion that must never be complete. The violation may be nil.
-func (h *Harness) failNever(m int, v *probe.Violation) {
+func (su *suspicions) failNever(m int, v *probe.Violation) {
 	if v != nil && !passages.judge.violated[v.Oracle] { // a known one in a loop would fill the timeline
 		passages.judge.violated[v.Oracle] = true
-		h.fail(v.Oracle, "on "+h.names[m]+inParentheses(v.Pos)+v.Detail)
+		su.fail(v.Oracle, "on "+su.names[m]+inParentheses(v.Pos)+v.Detail)
 	}
 }
 
 // matchMisses counts the misses that are yet to be reported.
-func (h *Harness) matchMisses(at time.Duration) {
+func (su *suspicions) matchMisses(at time.Duration) {
 	for m, miss := range passages.misses().Take {
 		passages.ownJudge().moment++
-		h.match(m, at, miss)
+		su.match(m, at, miss)
 	}
 }
 
 // settlePassages matches at the end of a run what has not arrived: a client may have passed a stage just before its check
 // fails. What servers have sent is still on its way only if no client can know of it. The argument is called with
 // the result of each match.
-func (h *Harness) settlePassages(never func(m int, v *probe.Violation)) {
+func (su *suspicions) settlePassages(never func(m int, v *probe.Violation)) {
 	for len(passages.own) > 0 {
 		r := passages.own[0]
 		passages.own = passages.own[1:]
 		passages.ownJudge().moment++
 		for _, m := range r.on.Numbers() {
-			never(m, h.match(m, Now(), r.passage))
+			never(m, su.match(m, Now(), r.passage))
 		}
 	}
-	h.matchMisses(Now())
+	su.matchMisses(Now())
 }
 
 // endPassages is called when a process ends. That of the harness has its verdict by then.
 func endPassages() {
-	h := passages.harness
-	if h == nil {
+	su := passages.suspicions
+	if su == nil {
 		return
 	}
-	h.settlePassages(func(int, *probe.Violation) {})
-	if passages.judge != nil && h.script.Watch.Annotations {
-		aside(h.markStages)
+	su.settlePassages(func(int, *probe.Violation) {})
+	if passages.judge != nil && su.script.Watch.Annotations {
+		aside(su.markStages)
 	}
 }
 
 // markStages adds the stages of some attempts to the lanes of their machines. Only the end of a run shows which attempts
 // have got furthest.
-func (h *Harness) markStages() {
+func (su *suspicions) markStages() {
 	passed := passages.judge.passed
-	for _, a := range narrate.Attempts(h.awaitedSuspicion()) {
+	for _, a := range narrate.Attempts(su.awaitedSuspicion()) {
 		for stage, moment := range a.Moments {
 			isMarked := func(s passedStage) bool { return s.suspicion == a.Suspicion && s.stage == stage && s.Moment == moment }
 			s := &passed[slices.IndexFunc(passed, isMarked)]
@@ -212,11 +221,11 @@ func (h *Harness) markStages() {
 }
 
 // awaitedSuspicion returns the name of the first one for whose stage a step waits, or "".
-func (h *Harness) awaitedSuspicion() string {
-	for i := range h.script.Length {
+func (su *suspicions) awaitedSuspicion() string {
+	for i := range su.script.Length {
 		for _, s := range passages.judge.suspicions {
 			for stage := range s.Stages {
-				if h.script.Steps[i].Trigger.Name == monitor.Key(compiled.StageName(s, stage)) {
+				if su.script.Steps[i].Trigger.Name == monitor.Key(compiled.StageName(s, stage)) {
 					return s.Name
 				}
 			}

@@ -25,17 +25,17 @@ import (
 const checkTimeout = time.Minute
 
 // stuck ends a run that does not end by itself.
-func (h *Harness) stuck() {
+func (rv *recovery) stuck() {
 	what := "a client or check"
-	if h.doing != "" {
-		what = "the check " + h.doing
-	} else if len(h.Setup) > 0 && !h.begun {
+	if rv.doing != "" {
+		what = "the check " + rv.doing
+	} else if len(rv.Setup) > 0 && !rv.requests.begun {
 		what = "the set-up"
-	} else if len(h.running) > 0 {
-		what = "the operation " + h.running[0].Name
+	} else if len(rv.requests.running) > 0 {
+		what = "the operation " + rv.requests.running[0].Name
 	}
 	e := waits.Read(describeOwn())
-	starts := goroutinesIn(e, (*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call)
+	starts := goroutinesIn(e, (*recovery).await, (*recovery).check, (*clients).work, (*requests).setUp, (*requests).call)
 	text := fmt.Sprintf("%s has not returned for %v (give it a timeout)\n%v", what, checkTimeout, e.Chain(Now(), starts...))
 	end(run.Failure{Check: control.HarnessCheck, Text: text, Facts: &wire.Facts{Stalled: true, Chained: len(starts) > 0}})
 }

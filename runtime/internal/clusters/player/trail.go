@@ -49,7 +49,7 @@ func callBegan(goroutine uint32) *time.Duration {
 func (r *reporter) systemCall(c abi.Call) abi.Spare {
 	m, _ := Machine()
 	if c.Kind == "" {
-		r.hold(m, c.Goroutine)
+		r.delay(m, c.Goroutine)
 		began, spared := r.block.Experiment.Begin(m, Now(), uint32(c.Stack))
 		*callBegan(c.Goroutine) = began
 		return spared
@@ -60,8 +60,8 @@ func (r *reporter) systemCall(c abi.Call) abi.Spare {
 	return 0
 }
 
-// hold puts the calling goroutine to sleep, if it is the one that the experiment holds back.
-func (r *reporter) hold(m int, goroutine uint32) {
+// delay puts the calling goroutine to sleep, if it is the one that the experiment holds back.
+func (r *reporter) delay(m int, goroutine uint32) {
 	if x := &r.block.Experiment; x.Held != 0 && x.Held == goroutine && x.Machine == m && x.Within(Now()) {
 		sleepUntil(x.Until)
 	}
@@ -99,7 +99,7 @@ func (r *reporter) sitePoint(m, site int) {
 	if x := &r.block.Experiment; x.Sites && x.Machine == m && x.Within(Now()) {
 		at := where()
 		r.point(m, abi.Call{Where: at, Kind: wire.PointSite}, 1+site, true)
-		r.hold(m, at.Goroutine)
+		r.delay(m, at.Goroutine)
 	}
 }
 
@@ -133,22 +133,22 @@ func markTrigger(block *control.Block) {
 }
 
 // markActed records on which machines a step acts at some time.
-func (h *Harness) markActed(s *compiled.Step, at time.Duration, on spec.Set) {
-	if !h.block.Experiment.On {
+func (st *stepper) markActed(s *compiled.Step, at time.Duration, on spec.Set) {
+	if !st.block.Experiment.On {
 		return
 	}
-	for m := range h.names {
+	for m := range st.names {
 		if on.Has(m) {
-			recordPoint(abi.Record{Machine: uint8(m), Step: int32(s.Number), At: int64(at)}, abi.Call{Kind: wire.PointActed, Name: h.names[h.it]}, 0)
+			recordPoint(abi.Record{Machine: uint8(m), Step: int32(s.Number), At: int64(at)}, abi.Call{Kind: wire.PointActed, Name: st.names[st.triggers.it]}, 0)
 		}
 	}
 }
 
 // reseed makes all that is random follow from the seed of a step, and from the salt of an experiment.
-func (h *Harness) reseed(s *compiled.Step, at time.Duration) {
-	x := &h.block.Experiment
+func (st *stepper) reseed(s *compiled.Step, at time.Duration) {
+	x := &st.block.Experiment
 	from := func(at time.Duration) {
-		h.inject(s, compiled.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: at, Until: at, Arg: x.Seed(s.Number, at, s.Seed)})
+		st.inject(s, compiled.Injection{Kind: abi.Reseed, From: spec.Clients | st.names.Servers(), At: at, Until: at, Arg: x.Seed(s.Number, at, s.Seed)})
 	}
 	from(at)
 	if x.On && x.Step == s.Number && x.SaltAt > at {
@@ -177,29 +177,20 @@ func recordPoint(r abi.Record, c abi.Call, site int) {
 
 // cueAtPoint is cue for the step that an experiment moves. The step's own trigger still stops machines for a
 // moment, so that the run is the same until the point.
-func (h *Harness) cueAtPoint(s *compiled.Step) (at time.Duration, came bool) {
-	x := &h.block.Experiment
-	if !h.awaitTrigger(s, x.Until) {
+func (st *stepper) cueAtPoint(s *compiled.Step) (at time.Duration, came bool) {
+	x := &st.block.Experiment
+	if !st.triggers.awaitTrigger(s, x.Until) {
 		os.Exit(0)
 	}
-	h.pause(s, x.Until, true)
+	st.pause(s, x.Until, true)
 	return soonest(), true
-}
-
-// fires reports whether a report makes the waiting step act. In an experiment that moves the step, only that of
-// its point does.
-func (h *Harness) fires(v *visitReport, triggers bool) bool {
-	if s := h.waiting; s != nil && h.block.Experiment.Moves(s.Number) {
-		return v.Name == pointName
-	}
-	return triggers
 }
 
 // movedTarget returns the machines of a step that an experiment moves, and sets what "it" means from now on.
 // A role may be with another machine at another time.
-func (h *Harness) movedTarget(s *compiled.Step) spec.Set {
-	x := &h.block.Experiment
-	if h.it = x.It; s.Target.Kind == scenario.Named {
+func (st *stepper) movedTarget(s *compiled.Step) spec.Set {
+	x := &st.block.Experiment
+	if st.triggers.it = x.It; s.Target.Kind == scenario.Named {
 		return s.Target.Machines
 	}
 	return spec.Only(x.Machine)

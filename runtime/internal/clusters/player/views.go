@@ -46,6 +46,16 @@ type views struct {
 	flags           view.Flags
 	viewed          view.Report
 	hasDiffered     bool // a change has made a difference that is known
+
+	*runContext
+	clients  *clients
+	hangs    *hangs
+	health   *health
+	meter    *meter
+	operator *Operator
+	outages  *outages
+	recovery *recovery
+	requests *requests
 }
 
 // A baseline is the views with which later ones are compared: one for each machine, since the harness may
@@ -56,29 +66,29 @@ type baseline struct {
 }
 
 // viewAtStep is the step "view". It returns when it has the baseline for the end of the run.
-func (h *Harness) viewAtStep() {
-	h.quiet, h.ofStep = true, nil
-	for until := Now() + h.viewPatience(); len(h.running) > 0 || len(h.Setup) > 0 && !h.begun || h.Calm(Now()-time.Millisecond) == 0; h.poll(retryPause) {
+func (vw *views) viewAtStep() {
+	vw.quiet, vw.ofStep = true, nil
+	for until := Now() + vw.viewPatience(); len(vw.requests.running) > 0 || len(vw.Setup) > 0 && !vw.requests.begun || vw.health.Calm(Now()-time.Millisecond) == 0; vw.recovery.poll(retryPause) {
 		if Now() > until {
 			lifecycle("view: not made, as a fault or a call goes on")
 			return
 		}
 	}
-	if h.beginViews() {
-		h.ofStep, h.afterStep = h.settle(true), nil
-		h.endViews(control.Acting)
+	if vw.beginViews() {
+		vw.ofStep, vw.afterStep = vw.settle(true), nil
+		vw.endViews(control.Acting)
 	}
 }
 
 // noteAfterView is called when a step acts on some machines.
-func (h *Harness) noteAfterView(s *compiled.Step, on spec.Set) {
+func (vw *views) noteAfterView(s *compiled.Step, on spec.Set) {
 	switch {
-	case h.ofStep == nil || s.Number < 0 || s.Verb == scenario.Wait:
+	case vw.ofStep == nil || s.Number < 0 || s.Verb == scenario.Wait:
 	case s.Verb == scenario.Do:
-		h.ofStep = nil
-		h.block.Status.Tally.Note("call after view", `the step "view" was not compared, since a call has followed it`)
+		vw.ofStep = nil
+		vw.block.Status.Tally.Note("call after view", `the step "view" was not compared, since a call has followed it`)
 	default:
-		h.afterStep = append(h.afterStep, strings.TrimSpace(s.Verb.String()+" "+h.names.List(on)))
+		vw.afterStep = append(vw.afterStep, strings.TrimSpace(s.Verb.String()+" "+vw.names.List(on)))
 	}
 }
 
@@ -92,31 +102,31 @@ func briefly(events []string) string {
 }
 
 // compareWithStep checks that the faults since the step "view" have changed no answer.
-func (h *Harness) compareWithStep() {
-	if h.ofStep == nil || !h.beginViews() {
+func (vw *views) compareWithStep() {
+	if vw.ofStep == nil || !vw.beginViews() {
 		return
 	}
-	for _, machine := range h.viewers() {
-		h.hangUp(machine)
-		h.expect(h.ofStep, view.Steps, machine, "the steps "+briefly(h.afterStep))
+	for _, machine := range vw.viewers() {
+		vw.hangUp(machine)
+		vw.expect(vw.ofStep, view.Steps, machine, "the steps "+briefly(vw.afterStep))
 	}
-	h.endViews(control.Recovering)
+	vw.endViews(control.Recovering)
 }
 
 // compareViews makes the changes that the script asks for at the end of the run.
-func (h *Harness) compareViews() {
-	if h.script.Views == 0 || !h.beginViews() {
+func (vw *views) compareViews() {
+	if vw.script.Views == 0 || !vw.beginViews() {
 		return
 	}
-	if base := h.settle(false); base != nil {
+	if base := vw.settle(false); base != nil {
 		for _, c := range changes {
-			if h.script.Views&c.Change != 0 && !h.TurnsOff(checkOf(c.Change)) {
-				c.do(h, base)
+			if vw.script.Views&c.Change != 0 && !vw.TurnsOff(checkOf(c.Change)) {
+				c.do(vw, base)
 			}
 		}
-		h.repeatWrites()
+		vw.repeatWrites()
 	}
-	h.endViews(control.Recovering)
+	vw.endViews(control.Recovering)
 }
 
 func checkOf(c view.Change) string {
@@ -132,231 +142,231 @@ func checkOf(c view.Change) string {
 }
 
 // beginViews reports whether views can be made.
-func (h *Harness) beginViews() bool {
-	if why := h.reshaped(); why != "" {
-		h.block.Status.Tally.Note("no views", "no views were compared, since the members of the cluster may have changed: after "+why)
-		h.Tolerate("no views after " + why)
+func (vw *views) beginViews() bool {
+	if why := vw.health.reshaped(); why != "" {
+		vw.block.Status.Tally.Note("no views", "no views were compared, since the members of the cluster may have changed: after "+why)
+		vw.Tolerate("no views after " + why)
 		return false
 	}
-	order, err := h.block.Views.Get()
+	order, err := vw.block.Views.Get()
 	must(err)
-	if h.order == nil {
-		h.order, h.filter, h.methods, h.fields, h.filled = order, order.Filter(), view.Set{}, view.Set{}, map[view.Spot]bool{}
+	if vw.order == nil {
+		vw.order, vw.filter, vw.methods, vw.fields, vw.filled = order, order.Filter(), view.Set{}, view.Set{}, map[view.Spot]bool{}
 	}
 	for _, place := range order.Expired {
-		h.filter.Expired[place] = true
+		vw.filter.Expired[place] = true
 	}
-	h.order.Twin = order.Twin // a twin may go on from a snapshot
-	if h.watchdog != nil {
-		h.watchdog.Stop() // each call and each comparison has a limit of its own
+	vw.order.Twin = order.Twin // a twin may go on from a snapshot
+	if vw.recovery.watchdog != nil {
+		vw.recovery.watchdog.Stop() // each call and each comparison has a limit of its own
 	}
-	h.enter(control.Viewing)
+	vw.meter.enter(control.Viewing)
 	return true
 }
 
 // endViews hands the report to the executor, and returns to a phase of the run.
-func (h *Harness) endViews(phase control.Phase) {
-	h.saveViews()
-	if h.watchdog != nil {
-		h.overslept = max(h.overslept, Now()-h.end)
-		h.watchdog.Reset(h.untilStuck())
+func (vw *views) endViews(phase control.Phase) {
+	vw.saveViews()
+	if vw.recovery.watchdog != nil {
+		vw.recovery.overslept = max(vw.recovery.overslept, Now()-vw.recovery.end)
+		vw.recovery.watchdog.Reset(vw.recovery.untilStuck())
 	}
-	h.enter(phase)
+	vw.meter.enter(phase)
 }
 
-func (h *Harness) saveViews() {
-	r := &h.viewed
-	r.Methods, r.Fields = h.methods.Sorted(), h.fields.Sorted()
+func (vw *views) saveViews() {
+	r := &vw.viewed
+	r.Methods, r.Fields = vw.methods.Sorted(), vw.fields.Sorted()
 	must(control.OwnDir().SetViews(r))
 }
 
 // viewPatience returns how long a view may take to be right.
-func (h *Harness) viewPatience() time.Duration { return max(h.recovery(), spec.Patience) }
+func (vw *views) viewPatience() time.Duration { return max(vw.outages.recovery(), spec.Patience) }
 
 // pauseViews waits before a view is made again. The last one comes just after the patience since some time is over.
-func (h *Harness) pauseViews(began, pause time.Duration) {
-	time.Sleep(min(pause, max(began+h.viewPatience()-Now(), 0)+firstPause))
+func (vw *views) pauseViews(began, pause time.Duration) {
+	time.Sleep(min(pause, max(began+vw.viewPatience()-Now(), 0)+firstPause))
 }
 
 // viewers returns the machines through which views are made.
-func (h *Harness) viewers() []string { return h.names.Of(h.Viewed) }
+func (vw *views) viewers() []string { return vw.names.Of(vw.Viewed) }
 
-func (h *Harness) hangUp(machine string) {
-	for _, client := range h.Views {
+func (vw *views) hangUp(machine string) {
+	for _, client := range vw.Views {
 		client.HangUp(machine)
 	}
 }
 
 // takeView makes one through a machine.
-func (h *Harness) takeView(machine string) *view.Node {
+func (vw *views) takeView(machine string) *view.Node {
 	root := new(view.Node)
-	for _, client := range h.Views {
-		client.Read(root, machine, h.order)
+	for _, client := range vw.Views {
+		client.Read(root, machine, vw.order)
 	}
-	if h.noteFields(root); h.order.Learn {
-		h.viewed.Unset = h.flags.Note(root)
+	if vw.noteFields(root); vw.order.Learn {
+		vw.viewed.Unset = vw.flags.Note(root)
 	}
-	h.discountViewing()
+	vw.discountViewing()
 	return root
 }
 
 // discountViewing keeps the latest calls out of the run's limits, because their cost is the harness's choice.
-func (h *Harness) discountViewing() {
-	h.block.Status.Progress++
-	h.block.Limit.Counted = h.turns()
+func (vw *views) discountViewing() {
+	vw.block.Status.Progress++
+	vw.block.Limit.Counted = vw.meter.turns()
 }
 
 // noteFields adds what is compared of a view to the report.
-func (h *Harness) noteFields(n *view.Node) {
+func (vw *views) noteFields(n *view.Node) {
 	for _, part := range n.Parts {
-		isMasked := h.filter.Covers(part) && (part.Sent == "" || h.filter.Masked[part.Field])
-		if isMasked && !h.order.Learn || part.Has(view.Failed|view.Silent) {
+		isMasked := vw.filter.Covers(part) && (part.Sent == "" || vw.filter.Masked[part.Field])
+		if isMasked && !vw.order.Learn || part.Has(view.Failed|view.Silent) {
 			continue
 		}
 		if part.Has(view.Call) {
-			h.methods[strings.TrimSuffix(part.Field, "()")] = true
+			vw.methods[strings.TrimSuffix(part.Field, "()")] = true
 		}
 		if part.Text != "" {
-			h.fields[part.Field] = true
+			vw.fields[part.Field] = true
 		}
-		if spot := (view.Spot{Path: part.Path, Field: part.Field}); h.order.Learn && !part.Has(view.Zero) && !h.filled[spot] {
-			h.filled[spot], h.viewed.Filled = true, append(h.viewed.Filled, spot)
+		if spot := (view.Spot{Path: part.Path, Field: part.Field}); vw.order.Learn && !part.Has(view.Zero) && !vw.filled[spot] {
+			vw.filled[spot], vw.viewed.Filled = true, append(vw.viewed.Filled, spot)
 		}
-		h.noteFields(part)
+		vw.noteFields(part)
 	}
 }
 
 // diff returns the differences that count. Of a view that lacks an answer, that is the only one.
-func (h *Harness) diff(before, after *view.Node, c view.Change) (found []view.Difference) {
-	if cut := h.filter.FirstCut(before); cut != nil {
+func (vw *views) diff(before, after *view.Node, c view.Change) (found []view.Difference) {
+	if cut := vw.filter.FirstCut(before); cut != nil {
 		cannotDecide("views: " + cut.Path + " is too long to be compared (let it return less, or add the line \"mask " + cut.Path + "\" to the masks)")
 	}
-	for _, d := range view.Diff(before, after, h.filter) {
+	for _, d := range view.Diff(before, after, vw.filter) {
 		switch {
-		case d.Silent && !h.order.Learn:
+		case d.Silent && !vw.order.Learn:
 			return []view.Difference{d}
-		case h.order.Unsure && !d.Data:
-		case !h.allows(c, before, d):
+		case vw.order.Unsure && !d.Data:
+		case !vw.allows(c, before, d):
 			found = append(found, d)
 		case c == view.Machines:
-			h.Tolerate("a difference between machines, by Local")
+			vw.Tolerate("a difference between machines, by Local")
 		default:
-			h.Tolerate("a difference after a restart, by Volatile")
+			vw.Tolerate("a difference after a restart, by Volatile")
 		}
 	}
 	return found
 }
 
-func (h *Harness) allows(c view.Change, before *view.Node, d view.Difference) bool {
-	return slices.ContainsFunc(h.Views, func(client view.Client) bool { return !d.Silent && client.Allows(c, before, d) })
+func (vw *views) allows(c view.Change, before *view.Node, d view.Difference) bool {
+	return slices.ContainsFunc(vw.Views, func(client view.Client) bool { return !d.Silent && client.Allows(c, before, d) })
 }
 
 // awaitQuiet ends the work of the clients, and waits until what they have begun is over.
-func (h *Harness) awaitQuiet() {
-	h.quiet = true
-	for until := Now() + spec.Patience; Now() < until && h.isOperating(); {
+func (vw *views) awaitQuiet() {
+	vw.quiet = true
+	for until := Now() + spec.Patience; Now() < until && vw.isOperating(); {
 		time.Sleep(retryPause)
 	}
 	var longest time.Duration
-	for _, client := range h.Views {
+	for _, client := range vw.Views {
 		longest = max(longest, client.Quiet())
 	}
 	time.Sleep(longest)
 }
 
-func (h *Harness) isOperating() bool {
-	return slices.ContainsFunc(h.operating, func(since time.Duration) bool { return since != 0 })
+func (vw *views) isOperating() bool {
+	return slices.ContainsFunc(vw.clients.operating, func(since time.Duration) bool { return since != 0 })
 }
 
 // settle makes views through all machines until they are the same, and returns those. It returns nil
 // if they keep changing.
-func (h *Harness) settle(atStep bool) *baseline {
-	h.awaitQuiet()
+func (vw *views) settle(atStep bool) *baseline {
+	vw.awaitQuiet()
 	lifecycle("views: the cluster is quiet")
 	var base *baseline
-	if h.order.Learn {
-		base = h.learnBaseline()
+	if vw.order.Learn {
+		base = vw.learnBaseline()
 	} else {
-		base = h.agreeingViews()
+		base = vw.agreeingViews()
 	}
 	if base != nil {
-		h.viewed.Made |= view.Machines
+		vw.viewed.Made |= view.Machines
 	}
-	if t := h.order.Twin; t != nil && t.AfterStep == atStep {
-		h.playTwin(base, t)
+	if t := vw.order.Twin; t != nil && t.AfterStep == atStep {
+		vw.playTwin(base, t)
 	}
 	return base
 }
 
 // agreeingViews is the check that every machine answers the same. Each round begins with the first machine
 // again, so what changes by itself is not taken for a difference between machines.
-func (h *Harness) agreeingViews() *baseline {
-	machines, began := h.viewers(), Now()
+func (vw *views) agreeingViews() *baseline {
+	machines, began := vw.viewers(), Now()
 	var previous *view.Node
 	for round, pause := 0, firstPause; ; round, pause = round+1, 2*pause {
-		first := h.takeView(machines[0])
+		first := vw.takeView(machines[0])
 		base := &baseline{map[string]*view.Node{machines[0]: first}, Now()}
-		found, machine := h.diff(first, first, view.Machines), machines[0] // a call without an answer differs from itself
+		found, machine := vw.diff(first, first, view.Machines), machines[0] // a call without an answer differs from itself
 		if previous != nil && len(found) == 0 {
-			found = h.diff(previous, first, view.Time)
+			found = vw.diff(previous, first, view.Time)
 			for i := 0; i < len(found) && round > 2; i++ { // the first rounds may have come too early
-				h.filter.Expired[found[i].Place] = true
-				h.Tolerate("an answer that keeps changing, " + found[i].Group())
+				vw.filter.Expired[found[i].Place] = true
+				vw.Tolerate("an answer that keeps changing, " + found[i].Group())
 			}
 		}
 		moving := len(found) > 0 && !found[0].Silent
 		for i := 1; i < len(machines) && len(found) == 0; i++ {
 			machine = machines[i]
-			base.of[machine] = h.takeView(machine)
-			found = h.diff(first, base.of[machine], view.Machines)
+			base.of[machine] = vw.takeView(machine)
+			found = vw.diff(first, base.of[machine], view.Machines)
 		}
-		switch late := Now()-began > h.viewPatience() && len(found) > 0; {
+		switch late := Now()-began > vw.viewPatience() && len(found) > 0; {
 		case len(found) == 0 && (previous != nil || len(machines) > 1): // a single machine has to repeat its answers
 			return base
 		case late && moving:
-			h.block.Status.Tally.Note("never quiet", "no views were compared, since "+found[0].Place+" keeps changing "+h.maskHint(found[0]))
-			h.Tolerate("no views, since the answers keep changing")
+			vw.block.Status.Tally.Note("never quiet", "no views were compared, since "+found[0].Place+" keeps changing "+vw.maskHint(found[0]))
+			vw.Tolerate("no views, since the answers keep changing")
 			return nil
-		case late && h.failMachines(base, machine, found, Now()-began):
+		case late && vw.failMachines(base, machine, found, Now()-began):
 			began, pause = Now(), firstPause
 		}
 		if len(found) > 0 && found[0].Failed { // as in expect
-			h.hangUp(machines[0])
-			h.hangUp(machine)
+			vw.hangUp(machines[0])
+			vw.hangUp(machine)
 		}
 		if previous = first; first.Contains(view.Silent) {
 			previous = nil
 		}
-		h.pauseViews(began, pause)
+		vw.pauseViews(began, pause)
 	}
 }
 
 // expect demands that the view through a machine becomes what it was before a change, which some words describe.
-func (h *Harness) expect(base *baseline, c view.Change, machine, happened string) {
-	h.viewed.Made |= c
-	if h.order.Learn {
-		base.of[machine] = h.learn(base.of[machine], c, machine)
+func (vw *views) expect(base *baseline, c view.Change, machine, happened string) {
+	vw.viewed.Made |= c
+	if vw.order.Learn {
+		base.of[machine] = vw.learn(base.of[machine], c, machine)
 		return
 	}
 	for began, pause := Now(), firstPause; ; pause *= 2 {
-		latest := h.takeView(machine)
-		found := h.diff(base.of[machine], latest, c)
+		latest := vw.takeView(machine)
+		found := vw.diff(base.of[machine], latest, c)
 		if len(found) == 0 {
 			return
 		}
-		if Now()-began <= h.viewPatience() {
+		if Now()-began <= vw.viewPatience() {
 			if found[0].Failed { // the error may be that of a connection which a restart has closed
-				h.hangUp(machine)
+				vw.hangUp(machine)
 			}
-			h.pauseViews(began, pause)
+			vw.pauseViews(began, pause)
 			continue
 		}
-		h.viewed.Failed = &view.Moment{At: Now(), Machine: machine, AfterStep: c == view.Steps}
-		uncovered := h.failViews(checkOf(c), found, func(found []view.Difference) string {
+		vw.viewed.Failed = &view.Moment{At: Now(), Machine: machine, AfterStep: c == view.Steps}
+		uncovered := vw.failViews(checkOf(c), found, func(found []view.Difference) string {
 			return fmt.Sprintf("%s has changed after %s\n%s", found[0].Place, happened, view.Format(caption(machine, base.at), caption(machine, Now()), found))
 		}, c)
-		h.hasDiffered = true
-		if h.viewed.Failed = nil; !uncovered {
+		vw.hasDiffered = true
+		if vw.viewed.Failed = nil; !uncovered {
 			return
 		}
 		began, pause = Now(), firstPause

@@ -11,17 +11,6 @@ import (
 // This file checks that writes which succeeded earlier in a run still succeed after its faults and restarts. A write
 // can cover up lost data, so these checks come after the checks that read.
 
-// awaitRewrites runs the checks in which the workloads repeat their writes.
-func (h *Harness) awaitRewrites() {
-	if len(h.Rewrites) > 0 && (h.reshaped() != "" || len(h.Crashed()) > 0) {
-		h.Tolerate("no further writes, since a server is down or may have left")
-		return
-	}
-	for _, check := range h.Rewrites {
-		h.await(check)
-	}
-}
-
 // A write is a call of package calls, and the error of its latest repetition.
 type write struct {
 	view.Write
@@ -30,10 +19,10 @@ type write struct {
 
 // writes returns the calls to repeat. It omits a call that has also failed in the twin, which is the same run with
 // waits in place of the restarts.
-func (h *Harness) writes() (all []write) {
-	for _, client := range h.Views {
-		for _, w := range client.Writes(h.order) {
-			if !h.filter.Expired[w.Text] {
+func (vw *views) writes() (all []write) {
+	for _, client := range vw.Views {
+		for _, w := range client.Writes(vw.order) {
+			if !vw.filter.Expired[w.Text] {
 				all = append(all, write{Write: w})
 			}
 		}
@@ -54,26 +43,26 @@ func repeatAll(writes []write) (failed []write) {
 
 // repeatWrites demands that calls succeed again after the restarts between views. A correct server may refuse a
 // call, for example because a quota is used up. So the failure counts only if the call succeeds in a twin.
-func (h *Harness) repeatWrites() {
-	if h.order.Learn {
+func (vw *views) repeatWrites() {
+	if vw.order.Learn {
 		return
 	}
-	hasRestarted := h.viewed.Made&view.Restarts != 0
-	if !hasRestarted || h.hasDiffered { // if the views have differed, the object of a call may be lost
+	hasRestarted := vw.viewed.Made&view.Restarts != 0
+	if !hasRestarted || vw.hasDiffered { // if the views have differed, the object of a call may be lost
 		return
 	}
 	began := Now()
-	failed := repeatAll(h.writes())
-	for pause := firstPause; len(failed) > 0 && Now()-began <= h.viewPatience(); pause *= 2 {
-		h.pauseViews(began, pause)
+	failed := repeatAll(vw.writes())
+	for pause := firstPause; len(failed) > 0 && Now()-began <= vw.viewPatience(); pause *= 2 {
+		vw.pauseViews(began, pause)
 		failed = repeatAll(failed)
-		h.discountViewing()
+		vw.discountViewing()
 	}
 	for _, w := range failed {
-		h.viewed.Failed = &view.Moment{At: Now(), Writes: true}
-		h.saveViews()
-		Fail(h.Spec, restartCheck, w.Method+"() fails", fmt.Sprintf("%s has succeeded before, and fails after a restart: %v\n"+
-			"(if it needs something that a restart may lose, add the line \"mask %s()\" to %s)", w.Text, w.err, w.Method, h.order.File))
+		vw.viewed.Failed = &view.Moment{At: Now(), Writes: true}
+		vw.saveViews()
+		Fail(vw.Spec, restartCheck, w.Method+"() fails", fmt.Sprintf("%s has succeeded before, and fails after a restart: %v\n"+
+			"(if it needs something that a restart may lose, add the line \"mask %s()\" to %s)", w.Text, w.err, w.Method, vw.order.File))
 	}
-	h.viewed.Failed = nil
+	vw.viewed.Failed = nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -203,10 +204,13 @@ func (s *Spec) AddViews(client view.Client) {
 // ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
 const ReadyCheck = "every machine gets ready"
 
-// TurnsOff reports whether the name of a check is known, so that all its failures would be. The caller
-// then leaves the check out, which saves waiting for it in every run.
+// MayLeaveOut reports whether the name of a check is known, so that all its failures would be. Leaving it out saves
+// waiting for it in every run. But in a program with goals it stays, because a goal after which it fails has not held.
+func (s *Spec) MayLeaveOut(check string) bool { return s.IsKnown(check) && !funnel.HasGoals() }
+
+// TurnsOff is MayLeaveOut for a caller that then leaves the check out. It notes the check for the report.
 func (s *Spec) TurnsOff(check string) bool {
-	if !s.IsKnown(check) {
+	if !s.MayLeaveOut(check) {
 		return false
 	}
 	s.TurnedOff = ordered.Add(s.TurnedOff, check)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
@@ -35,10 +34,25 @@ func TestLingersUntil(t *testing.T) {
 		{"a pause", compiled.Injection{Kind: abi.Pause, Traits: fault.Stops}, life{up: true}, 2 * s},
 	} {
 		c.f.From, c.f.At, c.f.Until, c.f.Arg = spec.Only(1), s, 2*s, uint64(time.Minute)
-		h := &Harness{names: spec.Roster{"harness", "a"}, faults: []compiled.Injection{c.f}, block: new(control.Block)}
-		h.script, h.lives[1] = &h.block.Script, c.a
-		if got := h.lingersUntil(); got != c.want {
+		h := harnessWith(c.f)
+		h.machines.lives[1] = c.a
+		if got := h.health.lingersUntil(); got != c.want {
 			t.Errorf("%s: until %v, want %v", c.name, got, c.want)
 		}
+	}
+}
+
+func TestCalmBetween(t *testing.T) {
+	const s = time.Second
+	h := harnessWith(
+		compiled.Injection{Kind: abi.Partition, From: spec.Only(1), To: spec.Clients, At: 2 * s, Until: 3 * s},
+		compiled.Injection{Kind: abi.Kill, Traits: fault.Crashes | fault.Stops, From: spec.Only(1), At: 6 * s, Until: 7 * s},
+	)
+	h.machines.lives[1].starts = []time.Duration{0, 8 * s}
+	if got := h.health.calmBetween(0, 10*s, 0); got != 3*s {
+		t.Errorf("the clients have had %v of calm, want the 3s between the faults", got)
+	}
+	if got := h.health.calmBetween(0, 10*s, 1); got != 7*s {
+		t.Errorf("the server has had %v of calm, want 7s, since its own crash does not count", got)
 	}
 }
