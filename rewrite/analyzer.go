@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/load"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -24,7 +25,8 @@ var Analyzer = &analysis.Analyzer{
 }
 
 func analyze(pass *analysis.Pass) (any, error) {
-	prog, p := alone(pass)
+	loaded, p := alone(pass)
+	prog := newPasses(loaded)
 	var errs annot.Errors
 	for _, tree := range pass.Files {
 		// Of a file with cgo, a pass has the translation: comments are where they were, and
@@ -34,19 +36,18 @@ func analyze(pass *analysis.Pass) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		f := &file{pkg: p, name: tok.Name(), Src: src, ast: tree, tok: tok}
-		p.files = append(p.files, f)
+		f := &load.File{Pkg: p, Name: tok.Name(), Src: src, AST: tree, Tok: tok}
+		p.Files = append(p.Files, f)
 	}
-	prog.foreseeStages()
-	for _, f := range p.files {
-		errs = append(errs, prog.planFile(f)...)
+	prog.stager.ForeseeStages()
+	for _, f := range p.Files {
+		errs = append(errs, prog.annotator.PlanFile(f)...)
 	}
-	errs = append(errs, prog.groups.Resolve(prog.Program, prog.annotations.placeNames())...)
-	errs = append(errs, prog.annotations.checkActions()...)
-	errs = append(errs, prog.planSuspicions(context.Background())...)
-	errs = append(errs, prog.planWrites()...)
-	for _, name := range goFiles(pass.IgnoredFiles) {
-		faults, err := prog.leftOut(name, notInBuild)
+	errs = append(errs, prog.registry.Resolve()...)
+	errs = append(errs, prog.stager.PlanSuspicions(context.Background())...)
+	errs = append(errs, prog.watcher.PlanWrites()...)
+	for _, name := range load.GoFiles(pass.IgnoredFiles) {
+		faults, err := prog.annotator.LeftOut(name, load.NotInBuild)
 		if err != nil {
 			return nil, err
 		}
@@ -60,23 +61,23 @@ func analyze(pass *analysis.Pass) (any, error) {
 }
 
 // alone is a program of the one package of a pass, still without files.
-func alone(pass *analysis.Pass) (*program, *pkg) {
+func alone(pass *analysis.Pass) (*load.Code, *load.Package) {
 	dir := "."
 	if len(pass.Files) > 0 {
 		dir = filepath.Dir(pass.Fset.File(pass.Files[0].FileStart).Name())
 	}
-	prog := newProgram(&Config{NoCounters: true}, pass.Fset)
+	prog := load.NewProgram(&Config{NoCounters: true}, pass.Fset)
 	prog.Build = &module.Build{Main: &module.Module{Path: pass.Pkg.Path(), Dir: dir}}
 	prog.Alone = true
 	if pass.Module != nil {
 		prog.Main.Path = pass.Module.Path
 	}
-	p := newPkg(&packages.Package{
+	p := load.NewPkg(&packages.Package{
 		PkgPath: pass.Pkg.Path(), Name: pass.Pkg.Name(), Dir: dir,
 		Types: pass.Pkg, TypesInfo: pass.TypesInfo, TypesSizes: pass.TypesSizes, Syntax: pass.Files,
 	}, prog.Main)
 	p.Folder, p.Prefix = dir, "ijongo_"
-	prog.pkgs, prog.Packages = []*pkg{p}, []*expr.Package{p.Package}
+	prog.Pkgs, prog.Packages = []*load.Package{p}, []*expr.Package{p.Package}
 	return prog, p
 }
 

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/ijongo/ijongo/rewrite/internal/load"
 )
 
 // compareBuilds builds the copy for other systems, as far as the original
@@ -65,12 +67,12 @@ func complaints(dir, pattern string) map[string]bool {
 // comparePositions compares the line tables of the compiled packages. Every
 // function of the original must have instructions for the same lines in the
 // copy, and others only for lines in which text was inserted.
-func (r *result) comparePositions(t *testing.T, prog *program) {
+func (r *result) comparePositions(t *testing.T, prog *load.Code) {
 	inserted := map[string]bool{}
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
+	for _, p := range prog.Pkgs {
+		for _, f := range p.Files {
 			for _, at := range f.Offsets() {
-				pos := f.tok.PositionFor(f.tok.Pos(at), true)
+				pos := f.Tok.PositionFor(f.Tok.Pos(at), true)
 				inserted[fmt.Sprintf("%s %s:%d", p.PkgPath, path.Base(pos.Filename), pos.Line)] = true
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/ijongo/ijongo/rewrite/internal/load"
 )
 
 // A dependency that is taken not to use the clock stays as it is, and no search names it.
@@ -19,7 +21,7 @@ func TestMentionsThroughDotImport(t *testing.T) {
 		if err := os.WriteFile(name, []byte("package p\n"+source), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		if anyMentions([]string{name}, []string{".Now"}) != want {
+		if load.AnyMentions([]string{name}, []string{".Now"}) != want {
 			t.Errorf("%q: got %t", source, !want)
 		}
 	}

@@ -1,17 +1,26 @@
-// Package rewrite makes the instrumented copy of a module: it loads packages,
-// plans which edits each file gets, and writes a tree that the plain go command
-// builds.
+// Package rewrite makes the instrumented copy of a module, which the plain go command builds. [Instrument] writes it,
+// and [NewPlan] says what it would write. [Analyzer] checks the directives of one package for go vet. A harness need
+// not import this package.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
+// A file of the copy is the user's file with text inserted: it is never printed again from its syntax tree, and
+// everything keeps its position.
 //
-// A file of the copy is the user's file with text inserted: it is never printed again from its
-// syntax tree, and everything keeps its position. Each kind of edit is documented in the package
-// that makes it:
+// # The pipeline
+//
+// The file passes.go runs these packages of rewrite/internal, in this order. None imports a later one.
+//
+//	load      selects the packages, and reads them with their types
+//	count     inserts the counters of edges
+//	annotate  turns the directives into code
+//	simulate  prepares the code for a search: hooks, sites, determinism
+//	emit      makes the manifest and the files of the copy
+//
+// The passes decide where text goes. What the text is, smaller packages say, which know nothing of the pipeline:
 //
 //	edge         which edges of the control flow need a counter
 //	access       which calls affect other goroutines without a lock or a channel
 //	site         where a goroutine of a cluster can be delayed
-//	mutant       where a fault can be put in, to test a harness
+//	mutant       where a bug can be put in, to test a harness
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
 //	suspicion    the stages of a seq of places, as the runtime matches them
@@ -23,22 +32,22 @@
 //	edit         text inserted at an offset
 //	module       the folder in which all of that is built
 //
-// Increments are not atomic: goroutines may lose counts to each other. The race
-// detector is not told of them, see package runtime.
+// # From a comment to its bin
 //
-// A watch becomes a function after the declaration of the type, and each write to the field calls
-// that function. For a context, code that ends it is inserted at the end of its block, at each
-// branch out of the block, and where the function returns. A file that a sidecar adds to a package
-// goes into the copy as it is and is not instrumented. Its names and its imports are checked when
-// the copy is planned, all else by the compiler.
+// This is the way of the comment "//ijon:cover elected ; if votes > 1". The paths begin at the root of the repository.
 //
-// Test files get annotations, but no counters unless Config.TestFiles asks for them. A check that
-// cannot take effect is an error; any other annotation that is left out is a warning. Whether an
-// annotation is valid does not depend on the patterns: what it needs of other packages is loaded on demand.
-//
-// With a [Cache], a package that has not changed is not checked or rewritten: its part of the last plan is restored.
-// Each pass therefore leaves its results in the package's part (part.go), or couples the packages that it looks at
-// together (coupled.go).
+//  1. annot.ParseFile finds the comment, parses it, and says at which offset its statement goes.
+//  2. Annotator.PlanFile in rewrite/internal/annotate/plan.go gets that directive, and asks for its statement.
+//  3. Statement in rewrite/internal/expr type-checks the condition at that place. It has the registry in
+//     rewrite/internal/annotate/annotations.go give the annotation the next ID, say 7, and returns a text such as
+//     "if votes > 1 { ijongo_cover(7) }". The annotator inserts that into the buffer of the file.
+//  4. rewrite/internal/emit/glue.go adds a file to the package, in which ijongo_cover calls probe.Cover. The file
+//     rewrite/internal/emit/injected.go writes the list of all annotations into the copy, indexed by their IDs.
+//  5. When the program starts, addProperty in runtime/tool/probe/property.go gives each property of that list its
+//     bins. A cover has the bin "hit".
+//  6. At run time, probe.Cover calls happened in the same file. That tells the listeners, and counts the hit with
+//     hitBinIn of runtime/tool/probe/bins.go.
+//  7. After the run, the worker reads the bins with Run.Touched. A run that is the first to hit one enters the corpus.
 //
 // # Limits
 //
@@ -53,11 +62,4 @@
 // type-checked. They get counters, so that other builds of the copy have them,
 // and a directive in one of them is reported. A workspace that is built from its
 // vendor directory is refused.
-//
-// # From comment to guidance
-//
-// Package annot finds the comment "//ijon:max x" and the position of its call. Package expr type-checks x there, and
-// emits ijongo_maxi(7, 0, x), which package glue declares. At run time, runtime/tool/probe/slots.go keeps the best value of
-// annotation 7, and the search compares it with the record. In a search of bytes, an improvement that a
-// second run confirms enters the corpus.
 package rewrite

@@ -105,13 +105,13 @@ func (r *result) check(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.packages, r.counters = len(p.Packages), len(p.Counters)
-	for _, q := range p.prog.pkgs {
-		r.files += len(q.edited())
+	for _, q := range p.passes.Pkgs {
+		r.files += len(q.Edited())
 	}
 	run(t, r.copy, "go", "build", r.in)
 	r.compareBuilds(t, strings.Fields(*cross))
 	r.compareVet(t)
-	r.comparePositions(t, p.prog)
+	r.comparePositions(t, p.passes.Code)
 	if *suites {
 		r.compareTests(t)
 	}

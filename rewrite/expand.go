@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/rewrite/internal/load"
 )
 
 // Expand is the instrumented source of one file as a person would read it: the
@@ -26,11 +27,11 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 	if path.Ext(name) != ".go" {
 		return nil, fmt.Errorf("%s is not a Go file", name)
 	}
-	is, err := c.aim(name)
+	is, err := aimAtFile(&c, name)
 	if err != nil {
 		return nil, err
 	}
-	c.expanded = path.Base(filepath.ToSlash(name))
+	c.Expanded = path.Base(filepath.ToSlash(name))
 	p, err := NewPlan(ctx, c)
 	if err != nil {
 		return nil, err
@@ -38,9 +39,9 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 	if err := p.Err(); err != nil {
 		return nil, err
 	}
-	for _, q := range slices.Concat(p.prog.pkgs, p.prog.tests) {
-		for _, f := range q.edited() {
-			if is(f) && f.ast != nil {
+	for _, q := range slices.Concat(p.passes.Pkgs, p.passes.TestPkgs) {
+		for _, f := range q.Edited() {
+			if is(f) && f.AST != nil {
 				return goformat.Source(f.Bytes(nil))
 			}
 		}
@@ -48,27 +49,27 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 	return nil, fmt.Errorf("%s is not instrumented: %s", name, p.why(name))
 }
 
-// aim lets c select the package of a file, with those that sidecars annotate,
+// aimAtFile lets c select the package of a file, with those that sidecars annotate,
 // and returns what recognises the file.
-func (c *Config) aim(name string) (is func(*file) bool, err error) {
+func aimAtFile(c *Config, name string) (is func(*load.File) bool, err error) {
 	onDisk := modfiles.Resolve(c.Dir, name)
 	_, err = os.Stat(onDisk)
 	switch {
 	case err == nil:
 		c.Dir, c.Patterns = filepath.Dir(onDisk), []string{"."}
-		is = func(f *file) bool { return modfiles.Same(f.name, onDisk) }
+		is = func(f *load.File) bool { return modfiles.Same(f.Name, onDisk) }
 	case filepath.IsAbs(name) || strings.HasPrefix(name, ".") || fspath.IsDir(filepath.Dir(onDisk)):
 		return nil, fmt.Errorf("%s: no such file", name)
 	default:
 		c.Patterns = []string{path.Dir(name)}
-		is = func(f *file) bool { return f.pkg.PkgPath+"/"+filepath.Base(f.name) == name }
+		is = func(f *load.File) bool { return f.Pkg.PkgPath+"/"+filepath.Base(f.Name) == name }
 	}
-	return is, c.addAnnotated()
+	return is, addAnnotatedPackages(c)
 }
 
-// addAnnotated adds the packages of the sidecars to the patterns. What is
+// addAnnotatedPackages adds the packages of the sidecars to the patterns. What is
 // wrong with the files is found later.
-func (c *Config) addAnnotated() error {
+func addAnnotatedPackages(c *Config) error {
 	for _, name := range c.Sidecars {
 		src, err := textfile.Read(name, textfile.MaxSize)
 		if err != nil {

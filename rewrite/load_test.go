@@ -14,24 +14,25 @@ import (
 
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 )
 
 // TestLoadWithOtherToolchain: the go command in PATH cannot use the GOROOT of a downloaded Go.
 func TestLoadWithOtherToolchain(t *testing.T) {
 	ctx := goenv.Env{"GOROOT=" + t.TempDir(), "GOTOOLCHAIN=local"}.Context(t.Context())
-	loaded, err := loadPackages(&packages.Config{Mode: packages.NeedFiles, Context: ctx}, []string{"errors"})
+	loaded, err := typecheck.LoadPackages(&packages.Config{Mode: packages.NeedFiles, Context: ctx}, []string{"errors"})
 	if err != nil || len(loaded) != 1 || len(loaded[0].GoFiles) == 0 {
 		t.Errorf("loaded %v (error: %v)", loaded, err)
 	}
 }
 
 func TestExportsDependOnTheirWriter(t *testing.T) {
-	defer func() { readBuildInfo = debug.ReadBuildInfo }()
+	defer func() { typecheck.ReadBuildInfo = debug.ReadBuildInfo }()
 	fileWith := func(version string) string {
-		readBuildInfo = func() (*debug.BuildInfo, bool) {
+		typecheck.ReadBuildInfo = func() (*debug.BuildInfo, bool) {
 			return &debug.BuildInfo{Deps: []*debug.Module{{Path: "golang.org/x/tools", Version: version}}}, true
 		}
-		return newExportCache(golist.Settings{}, nil).file(&packages.Package{ID: "p"})
+		return typecheck.NewExportCache(golist.Settings{}, nil).File(&packages.Package{ID: "p"})
 	}
 	if name := fileWith("v0.1.0"); name == fileWith("v0.2.0") {
 		t.Errorf("two versions of x/tools share %s", name)
@@ -44,7 +45,7 @@ func TestExportDataOfANewerGo(t *testing.T) {
 	if err := os.WriteFile(name, fmt.Appendf(nil, "!<arch>\n%-48s%-10d`\n%s", "__.PKGDEF", len(data), data), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, err := (&exportCache{version: "go1.99.1"}).read(name, token.NewFileSet(), map[string]*types.Package{}, "p")
+	_, err := (&typecheck.ExportCache{Version: "go1.99.1"}).Read(name, token.NewFileSet(), map[string]*types.Package{}, "p")
 	if err == nil || !strings.Contains(err.Error(), "cannot read the package p of go1.99.1 (run GOTOOLCHAIN=go1.99.1 go install ") {
 		t.Errorf("got %v", err)
 	}

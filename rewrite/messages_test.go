@@ -48,7 +48,8 @@ var unreached = map[string]bool{
 // scripts, and for those of annot in its own test data.
 func TestEveryMessage(t *testing.T) {
 	scripts := textOf(t, "../testdata/script/*.txtar")
-	show(t, messages(t, ".", "covergroup", "dictionary", "internal/expr", "internal/suspicion", "module"), scripts)
+	show(t, messages(t, ".", "covergroup", "dictionary", "manifest", "module", "strip", "typecheck", "internal/load", "internal/count",
+		"internal/annotate", "internal/simulate", "internal/emit", "internal/expr", "internal/suspicion"), scripts)
 	show(t, messages(t, "../annot"), scripts+textOf(t, "../annot/testdata/*"))
 }
 

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/rewrite/change"
+	"github.com/ijongo/ijongo/rewrite/internal/load"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -147,7 +148,7 @@ func extract(t *testing.T, name string) (dir string) {
 		}
 		step{file: name, new: string(text)}.edit(t, dir)
 	}
-	step{file: "go.mod", old: commandModule, new: "example.com/kv"}.edit(t, dir)
+	step{file: "go.mod", old: load.CommandModule, new: "example.com/kv"}.edit(t, dir)
 	step{file: "go.mod", new: "replace " + module.Runtime + " => " + strconv.Quote(runtime)}.edit(t, dir)
 	return dir
 }
@@ -186,11 +187,11 @@ func writeCopy(t *testing.T, c Config) (files map[string]string, planned string)
 		t.Fatal(err)
 	}
 	files = map[string]string{}
-	for name, f := range p.prog.copy.Files {
+	for name, f := range p.passes.emitter.Output.Files {
 		files[name] = string(f.Data)
 	}
 	dirs := map[string]bool{}
-	for _, q := range p.prog.all() {
+	for _, q := range p.passes.All() {
 		if q.TypesInfo != nil { // its function bodies have been checked
 			dirs[path.Base(q.Folder)] = true
 		}

@@ -19,7 +19,7 @@ import (
 // Diff writes a unified diff from the original to the copy, of every Go file
 // that was edited or added. The sources of the runtime are left out.
 func (p *Plan) Diff(w io.Writer) error {
-	t, err := p.prog.complete(p.Manifest)
+	t, err := p.passes.emitter.Complete(p.Manifest)
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (p *Plan) Diff(w io.Writer) error {
 // Actions writes a line for each file that Write would edit or add, and one
 // for what comes from the runtime and for what is copied as it is.
 func (p *Plan) Actions(w io.Writer) error {
-	t, err := p.prog.complete(p.Manifest)
+	t, err := p.passes.emitter.Complete(p.Manifest)
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (p *Plan) Actions(w io.Writer) error {
 		case ofRuntime(name):
 			runtime++
 		case ok:
-			shown := p.prog.Show(original)
+			shown := p.passes.Show(original)
 			fmt.Fprintf(&b, "edit %s: %s\n", shown, plural.Of(counters[shown], "counter"))
 		case base == "go.mod" || base == "modules.txt":
 			fmt.Fprintf(&b, "edit %s\n", name)
@@ -85,9 +85,9 @@ func ofRuntime(name string) bool { return strings.Contains(name, "/"+module.Runt
 // which the tree has decided on.
 func (p *Plan) originals() map[string]string {
 	names := map[string]string{}
-	for _, q := range slices.Concat(p.prog.pkgs, p.prog.seeded, p.prog.tests) {
-		for _, f := range q.edited() {
-			names[q.inCopy(path.Base(f.name))] = f.name
+	for _, q := range slices.Concat(p.passes.Pkgs, p.passes.Seeded, p.passes.TestPkgs) {
+		for _, f := range q.Edited() {
+			names[q.InCopy(path.Base(f.Name))] = f.Name
 		}
 	}
 	return names

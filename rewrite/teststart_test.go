@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -115,7 +116,7 @@ func TestCoverageOfTests(t *testing.T) {
 
 func TestNamesOfTests(t *testing.T) {
 	for name, want := range map[string]bool{"Test": true, "TestA": true, "Test_a": true, "Test1": true, "Testing": false, "Testä": false, "testA": false, "MyTest": false} {
-		if IsTest(name, "Test") != want {
+		if gocode.IsTest(name, "Test") != want {
 			t.Errorf("%s: want %v", name, want)
 		}
 	}

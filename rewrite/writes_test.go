@@ -10,6 +10,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -52,7 +53,7 @@ func TestChecksRefuseWhatTheyCannotSee(t *testing.T) {
 		}
 	}
 	// The packages that can write an exported field are found without a pattern.
-	plan, err := NewPlan(t.Context(), Config{Dir: dir, Patterns: []string{"./state"}, Target: ijon.Files, Compiler: Compiler{ImportsOnly: true}})
+	plan, err := NewPlan(t.Context(), Config{Dir: dir, Patterns: []string{"./state"}, Target: ijon.Files, Compiler: typecheck.Compiler{ImportsOnly: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 )
 
 // A Stage is a state on the way to a bug. The stages of one bug are the lines of a sidecar, in the
@@ -130,8 +130,8 @@ func editsOf(p *annot.SidecarPackage) (list []token.Position) {
 
 // checkBuild returns an error if the stages could guide in a build with other sidecars. A module
 // line would add edges and sites, and a search would take a stage for another annotation of its name.
-func (s *stages) checkBuild(manifest *rewrite.Manifest, others []string) error {
-	instrumented := []string{manifest.Module}
+func (s *stages) checkBuild(m *manifest.Manifest, others []string) error {
+	instrumented := []string{m.Module}
 	for _, file := range others {
 		sidecar, err := readSidecar(file)
 		if err != nil {
@@ -147,8 +147,8 @@ func (s *stages) checkBuild(manifest *rewrite.Manifest, others []string) error {
 		}
 	}
 	for _, stage := range s.list {
-		guides := func(a rewrite.Annotation) bool { return a.Name == stage.Name && !a.Observe }
-		if slices.ContainsFunc(manifest.Annotations, guides) {
+		guides := func(a manifest.Annotation) bool { return a.Name == stage.Name && !a.Observe }
+		if slices.ContainsFunc(m.Annotations, guides) {
 			return annot.ErrorAt(stage.pos, "give the stage another name", "another annotation is called %s", stage.Name)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 )
 
 func writeStages(t *testing.T, lines string) string {
@@ -64,14 +64,14 @@ func TestStagesMustNotChangeTheBuild(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &rewrite.Manifest{Module: "example.com/main"}
+	m := &manifest.Manifest{Module: "example.com/main"}
 	if err := s.checkBuild(m, nil); err == nil || !strings.Contains(err.Error(), "only the stages instrument example.com/dep") {
 		t.Errorf("a module of their own: %v", err)
 	}
 	if err := s.checkBuild(m, []string{file}); err != nil {
 		t.Errorf("a module that another sidecar names: %v", err)
 	}
-	m.Annotations = []rewrite.Annotation{{Name: "a"}}
+	m.Annotations = []manifest.Annotation{{Name: "a"}}
 	if err := s.checkBuild(m, []string{file}); err == nil || !strings.Contains(err.Error(), "another annotation is called a") {
 		t.Errorf("a name that guides: %v", err)
 	}

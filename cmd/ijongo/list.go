@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -20,7 +21,7 @@ type listing struct {
 	Directives []listedDirective
 	Groups     []listedGroup
 	Packages   []listedPackage
-	Skipped    []rewrite.Skipped
+	Skipped    []manifest.Skipped
 	Faults     []string // those that belong to no directive
 }
 
@@ -121,7 +122,7 @@ func (l *listing) tables(d *doc.Document) {
 }
 
 // skippedPart names a file or a part of one.
-func skippedPart(s rewrite.Skipped) string {
+func skippedPart(s manifest.Skipped) string {
 	if s.Pos == "" {
 		return s.File
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
@@ -35,7 +35,7 @@ type reporter struct {
 
 // start reports the beginning as JSON. For readers of stderr that has been logged
 // already.
-func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
+func (o *reporter) start(c *campaign.Config, m *manifest.Manifest) {
 	if !o.json {
 		return
 	}

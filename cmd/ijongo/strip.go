@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/strip"
 )
 
 func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -19,7 +20,7 @@ func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {
 		return err
 	}
-	files, warnings, err := rewrite.Strip(ctx, c.Dir, c.Patterns)
+	files, warnings, err := strip.Strip(ctx, c.Dir, c.Patterns)
 	if err != nil {
 		return err
 	}
@@ -35,7 +36,7 @@ func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 }
 
 // stripOne prints or writes one file.
-func stripOne(ctx context.Context, f *rewrite.Stripped, write, dry bool, stdout io.Writer) error {
+func stripOne(ctx context.Context, f *strip.Stripped, write, dry bool, stdout io.Writer) error {
 	name := near(f.Name)
 	switch {
 	case ctx.Err() != nil:

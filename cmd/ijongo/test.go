@@ -22,6 +22,7 @@ import (
 	"github.com/ijongo/ijongo/internal/cover/table"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	fuzzargs "github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
@@ -183,7 +184,7 @@ func (s *seeding) checkBundle(seeds bool) error {
 func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: logger(stderr),
-		Warn: func(m *rewrite.Manifest) {
+		Warn: func(m *manifest.Manifest) {
 			printWarnings(stderr, m.Warnings)
 			for _, c := range m.Constants {
 				logTo(stderr, "%s", c)

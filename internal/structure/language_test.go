@@ -16,7 +16,7 @@ import (
 
 // The rewriter has to know every way in which Go code can write, call, block or branch. These tests fail if the
 // installed Go has a kind of syntax that is on neither list of its part. Before you list a new one as having an effect,
-// teach it to rewrite/writes.go, rewrite/internal/{edge,site,expr,determine} and rewrite/change.
+// teach it to rewrite/internal/annotate/writes.go, rewrite/internal/{edge,site,expr,determine} and rewrite/change.
 
 // A vocabulary has words that are separated by white space.
 type vocabulary struct {

@@ -12,12 +12,13 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // instrument is rewrite.Instrument, with stand-ins for a cluster, and with likely causes for
 // packages that do not compile. An error in an annotation has none.
-func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*rewrite.Manifest, error) {
+func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*manifest.Manifest, error) {
 	defer collectLessHere()()
 	plan, err := rewrite.NewPlan(ctx, c)
 	if errors.As(err, new(annot.Errors)) {

@@ -22,7 +22,9 @@ import (
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -59,7 +61,7 @@ const NoCounters = "none"
 // A Binary is a built target. Its files stay as they are until it is released, or the process ends.
 type Binary struct {
 	Path     string
-	Manifest *rewrite.Manifest
+	Manifest *manifest.Manifest
 
 	lease *lease.Lease // nil in a bundle
 }
@@ -73,7 +75,7 @@ func (b *Binary) Release() {
 
 // HasSites reports whether the binary can wait for all of some states of kind Func.
 func (b *Binary) HasSites(states []scenario.State) (bool, error) {
-	return rewrite.HasSites(filepath.Join(filepath.Dir(b.Path), copyDir), states)
+	return manifest.HasSites(filepath.Join(filepath.Dir(b.Path), copyDir), states)
 }
 
 // The files of the build folder.
@@ -186,7 +188,7 @@ func (o *Options) complete(dir string) (err error) {
 }
 
 // construct instruments and builds in dir. The peers may have executables that are up to date.
-func construct(ctx context.Context, p *Package, o Options, dir string, peers []string, logf func(string, ...any)) (*rewrite.Manifest, error) {
+func construct(ctx context.Context, p *Package, o Options, dir string, peers []string, logf func(string, ...any)) (*manifest.Manifest, error) {
 	if err := p.checkPrograms(ctx); err != nil {
 		return nil, err
 	}
@@ -272,7 +274,7 @@ func withoutDWARF(env goenv.Env, packages []string) []string {
 }
 
 // compile builds the test binary of the copy in out.
-func (p *Package) compile(ctx context.Context, c rewrite.Compiler, ldflags, out, path, earlier string) error {
+func (p *Package) compile(ctx context.Context, c typecheck.Compiler, ldflags, out, path, earlier string) error {
 	harnessFiles, err := p.linkHarnessFiles(ctx)
 	if err != nil {
 		return err
@@ -290,7 +292,7 @@ func (p *Package) localize(ctx context.Context, err error) error {
 
 // goBuild lets the go command build a package of the module in out, in place of the file that is there.
 // See [relink] for earlier.
-func goBuild(ctx context.Context, c rewrite.Compiler, out, pkg, path, earlier string, args ...string) error {
+func goBuild(ctx context.Context, c typecheck.Compiler, out, pkg, path, earlier string, args ...string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return err

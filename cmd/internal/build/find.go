@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -142,7 +141,7 @@ func imports(file *ast.File, path string) bool {
 }
 
 func isTarget(fn *ast.FuncDecl) bool {
-	if !rewrite.IsTest(fn.Name.Name, "Fuzz") || fn.Recv != nil || fn.Type.Params.NumFields() != 1 {
+	if !gocode.IsTest(fn.Name.Name, "Fuzz") || fn.Recv != nil || fn.Type.Params.NumFields() != 1 {
 		return false
 	}
 	param := types.ExprString(fn.Type.Params.List[0].Type)

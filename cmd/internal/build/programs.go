@@ -15,16 +15,16 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/golist"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
 	"github.com/ijongo/ijongo/internal/simulator"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 )
 
 // Compiler returns the context and the flags with which go commands compile for the package. Those
 // that use them share one compilation of each dependency. Logf may be nil.
-func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, rewrite.Compiler, error) {
+func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, typecheck.Compiler, error) {
 	ctx = p.context(ctx)
 	ctx = collectLess(goenv.From(ctx), freeMemory()).Context(ctx)
-	c := rewrite.Compiler{ImportsOnly: true}
+	c := typecheck.Compiler{ImportsOnly: true}
 	if !p.HasOverlay() {
 		return ctx, c, nil
 	}
@@ -76,7 +76,7 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 	if len(programs) == 0 {
 		return nil
 	}
-	err := rewrite.Check(ctx, p.Dir, programs)
+	err := typecheck.Check(ctx, p.Dir, programs)
 	if err == nil {
 		return nil
 	}
@@ -90,7 +90,7 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 
 // compilePrograms builds the programs of the copy in out into a folder beside the target in dir, with or
 // without what a debugger reads. The peers may have executables that are up to date.
-func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, out, dir string, peers []string, dwarf bool) error {
+func (p *Package) compilePrograms(ctx context.Context, c typecheck.Compiler, out, dir string, peers []string, dwarf bool) error {
 	if len(p.Programs) == 0 {
 		return os.RemoveAll(filepath.Join(dir, programsDir))
 	}

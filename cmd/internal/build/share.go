@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/slot"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
@@ -40,7 +40,7 @@ func (o *Options) lookUp(slots []string, key string) *Binary {
 		if err != nil {
 			continue
 		}
-		m, err := rewrite.ReadManifest(filepath.Join(dir, copyDir))
+		m, err := manifest.ReadManifest(filepath.Join(dir, copyDir))
 		path := filepath.Join(dir, binary)
 		_, missing := os.Stat(path)
 		isComplete := err == nil && missing == nil && hasKey(dir, key)

@@ -14,13 +14,14 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // A TestCopy is an instrumented copy in which go test runs. Tests read and write any file there, so
 // the copy is restored for each run. Its slot keeps only the edits, and the binaries that go test has linked.
 type TestCopy struct {
-	Manifest *rewrite.Manifest
+	Manifest *manifest.Manifest
 	Binaries string // a directory for the flag -o, which lasts until Release
 
 	lease      *lease.Lease
@@ -107,7 +108,7 @@ func readEdits(file, key string) (s *storedEdits) {
 }
 
 // instrumentAndStore writes the copy, and its edits to a file if the key covers all that they depend on.
-func instrumentAndStore(ctx context.Context, c rewrite.Config, file, key string) (*rewrite.Manifest, error) {
+func instrumentAndStore(ctx context.Context, c rewrite.Config, file, key string) (*manifest.Manifest, error) {
 	defer collectLessHere()()
 	plan, err := rewrite.NewPlan(ctx, c)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 )
 
 // isVersioned reports whether a program is written PATH@VERSION.
@@ -29,7 +29,7 @@ var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za
 
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
 // version requires or replaces. go install refuses a module with replace directives.
-func (p *Package) compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earlier string) error {
+func (p *Package) compileVersion(ctx context.Context, c typecheck.Compiler, program, file, earlier string) error {
 	path, version, _ := strings.Cut(program, "@")
 	if !fixedVersion.MatchString(version) {
 		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)

@@ -6,15 +6,15 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 )
 
 // crossingLines names what nodes have used of their common process, each variable or function once. The variables of
 // which each node has its own value come last, because they seldom explain a failure.
-func crossingLines(ran []rewrite.Cause) []string {
+func crossingLines(ran []manifest.Cause) []string {
 	var named, shared, own []string
 	for _, c := range ran {
-		mayReadClock := c.Kind == rewrite.ByClock && !c.Certain // the real one, which is years from that of a node
+		mayReadClock := c.Kind == manifest.ByClock && !c.Certain // the real one, which is years from that of a node
 		if !c.Crossing && !mayReadClock || slices.Contains(named, c.What) {
 			continue
 		}

@@ -5,11 +5,11 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 )
 
 func TestCrossingLines(t *testing.T) {
-	o := &Search{Causes: []rewrite.Cause{
+	o := &Search{Causes: []manifest.Cause{
 		{Pos: "a.go:1:0", What: "a cache", Remedy: "r", Crossing: true, Own: true},
 		{Pos: "a.go:1:1", What: "a table", Remedy: "r", Crossing: true},
 		{Pos: "a.go:2:1", What: "go statement", Remedy: "r", Certain: true},

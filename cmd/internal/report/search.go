@@ -19,7 +19,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -29,7 +29,7 @@ type Search struct {
 	Target  *target.Target
 	Sources *source.Finder
 	Aim     fuzzing.Aim
-	Causes  []rewrite.Cause // the places that may be nondeterministic
+	Causes  []manifest.Cause // the places that may be nondeterministic
 
 	// Again returns the command that repeats the first hit of a bin.
 	Again func(dirs []string, first string) string
@@ -42,9 +42,9 @@ type Search struct {
 
 	ProgressLines int // how many lines of progress the log has
 
-	warned bool            // the log has said that the code is not deterministic
-	blamed []rewrite.Cause // that the log has named
-	latest []rewrite.Cause // that have run, by the latest progress
+	warned bool             // the log has said that the code is not deterministic
+	blamed []manifest.Cause // that the log has named
+	latest []manifest.Cause // that have run, by the latest progress
 }
 
 func (o *Search) logf(format string, args ...any) { o.Target.Logf("%s", doc.F(format, args...)) }

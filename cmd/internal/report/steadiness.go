@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -34,10 +34,10 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 	if runsDiffer && !o.warned {
 		o.blame(r.Progress)
 	}
-	rest := slices.DeleteFunc(o.ran(r.Progress), func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) })
+	rest := slices.DeleteFunc(o.ran(r.Progress), func(c manifest.Cause) bool { return slices.Contains(o.blamed, c) })
 	lines := hazardLines(rest)
 	if reportHasCrossings := !o.AsFound && slices.ContainsFunc(r.Found, isDoubtful); runsDiffer && !reportHasCrossings {
-		lines = append(lines, crossingLines(slices.DeleteFunc(rest, func(c rewrite.Cause) bool { return !c.Crossing }))...)
+		lines = append(lines, crossingLines(slices.DeleteFunc(rest, func(c manifest.Cause) bool { return !c.Crossing }))...)
 	}
 	for _, line := range lines {
 		o.logf("%s", line)
@@ -45,15 +45,15 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 }
 
 // ran returns the causes whose code has run. A crossing replaces another cause at its position, as it says more.
-func (o *Search) ran(p progress.Progress) []rewrite.Cause {
-	all := ordered.Filter(o.Causes, func(c rewrite.Cause) bool { return slices.Contains(p.Hazards, c.Pos) })
-	return slices.DeleteFunc(slices.Clone(all), func(c rewrite.Cause) bool {
-		return !c.Crossing && slices.ContainsFunc(all, func(other rewrite.Cause) bool { return other.Crossing && other.Pos == c.Pos })
+func (o *Search) ran(p progress.Progress) []manifest.Cause {
+	all := ordered.Filter(o.Causes, func(c manifest.Cause) bool { return slices.Contains(p.Hazards, c.Pos) })
+	return slices.DeleteFunc(slices.Clone(all), func(c manifest.Cause) bool {
+		return !c.Crossing && slices.ContainsFunc(all, func(other manifest.Cause) bool { return other.Crossing && other.Pos == c.Pos })
 	})
 }
 
 // hazardLines names the causes that matter even if no two runs have differed yet.
-func hazardLines(causes []rewrite.Cause) (lines []string) {
+func hazardLines(causes []manifest.Cause) (lines []string) {
 	for _, c := range causes {
 		if c.Certain {
 			lines = append(lines, fmt.Sprintf("%s: not deterministic: %s (%s)", c.Pos, c.What, c.Advice()))
@@ -74,7 +74,7 @@ func fewLines(lines []string, fault string) []string {
 // blame names what is likely to make two runs of one input differ.
 func (o *Search) blame(p progress.Progress) {
 	ran := o.ran(p)
-	isCrossing := func(c rewrite.Cause) bool { return c.Crossing } // Nondeterminism or the report of a failure names it
+	isCrossing := func(c manifest.Cause) bool { return c.Crossing } // Nondeterminism or the report of a failure names it
 	o.blamed = likely(slices.DeleteFunc(slices.Clone(ran), isCrossing), p.Unstable)
 	for _, c := range o.blamed {
 		o.logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
@@ -86,10 +86,10 @@ func (o *Search) blame(p progress.Progress) {
 
 // likely returns a few causes. Random numbers change everything that comes after them. An
 // order changes what is beside it.
-func likely(causes []rewrite.Cause, unstable []string) []rewrite.Cause {
+func likely(causes []manifest.Cause, unstable []string) []manifest.Cause {
 	const few = 5
-	far := func(c rewrite.Cause) int {
-		if c.Kind == rewrite.ByRandom {
+	far := func(c manifest.Cause) int {
+		if c.Kind == manifest.ByRandom {
 			return -1
 		}
 		least := math.MaxInt

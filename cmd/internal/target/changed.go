@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -56,7 +56,7 @@ func canCompare(ctx context.Context, dir, changed string) bool {
 }
 
 // changedFuncs returns the functions that a build has annotated because of -changed.
-func changedFuncs(m *rewrite.Manifest) (names []string) {
+func changedFuncs(m *manifest.Manifest) (names []string) {
 	for _, a := range m.Annotations {
 		// A probe names a function and a statement, as in "kv.open: n++". NamedPlace extracts the function, "open".
 		isOfStatement := a.IsProbe() && !strings.Contains(a.Name, a.Doc+revision.Unreached) // and not of a limit or a type

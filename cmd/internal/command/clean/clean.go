@@ -17,7 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/gobuild/slot"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -192,7 +192,7 @@ func isCampaign(dir string) bool {
 }
 
 func isCopy(dir string) bool {
-	_, err := rewrite.ReadManifest(dir)
+	_, err := manifest.ReadManifest(dir)
 	return err == nil
 }
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -15,7 +15,7 @@ type Aim struct {
 	Annotations []string // the titles of the annotations at the blocks, most of which are generated
 }
 
-func aimOf(s folder.Setting, m *rewrite.Manifest) Aim {
+func aimOf(s folder.Setting, m *manifest.Manifest) Aim {
 	aim := Aim{Wanted: s.Changed != "" || len(s.Aims) > 0}
 	blocks := map[string]bool{}
 	for _, a := range m.Annotations {

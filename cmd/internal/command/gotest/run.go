@@ -23,6 +23,7 @@ import (
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -39,7 +40,7 @@ type Config struct {
 
 	Stdout, Stderr io.Writer // of go test
 	Logf           func(format string, args ...any)
-	Warn           func(*rewrite.Manifest) // gets what was instrumented, before the tests run
+	Warn           func(*manifest.Manifest) // gets what was instrumented, before the tests run
 }
 
 // A Result is the end of a run.
@@ -149,7 +150,7 @@ func (r *runner) instrument(ctx context.Context) (_ *build.TestCopy, err error) 
 	}
 	m := copied.Manifest
 	r.Warn(m)
-	if r.Buggify != 0 && slices.ContainsFunc(m.Annotations, func(a rewrite.Annotation) bool { return a.Verb == probe.VerbBuggify }) {
+	if r.Buggify != 0 && slices.ContainsFunc(m.Annotations, func(a manifest.Annotation) bool { return a.Verb == probe.VerbBuggify }) {
 		r.Logf("buggify with seed %d (-buggify N takes another, 0 none)", r.Buggify)
 	}
 	return copied, nil

@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -33,7 +33,7 @@ func inspectLibrary(ctx context.Context, dir, importPath, harnessModule string) 
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := rewrite.Load(ctx, dir, system.Packages)
+	loaded, err := typecheck.Load(ctx, dir, system.Packages)
 	if err != nil {
 		return nil, err
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/gobuild/packed"
 	"github.com/ijongo/ijongo/internal/gobuild/shipped"
-	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 )
 
 // A Config describes a harness module.
@@ -134,7 +134,7 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := m.tidy(ctx, want); err != nil {
 		return err
 	}
-	if err := rewrite.Check(ctx, m.Dir, []string{m.Server.Path}); err != nil {
+	if err := typecheck.Check(ctx, m.Dir, []string{m.Server.Path}); err != nil {
 		return err
 	}
 	if _, err := module.Go(ctx, m.Dir, "list", "-deps", "-test", "."); err != nil {

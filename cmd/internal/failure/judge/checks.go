@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -23,7 +23,7 @@ type Code struct {
 	// Checks has a regular expression for each name of a check that the harness states only during a run.
 	Checks []string
 
-	rewrite.Outline
+	manifest.Outline
 
 	// HasMessage reports whether the message of a failure can contain a phrase. It is nil if that is not known.
 	HasMessage func(ctx context.Context, phrase string) (bool, error)

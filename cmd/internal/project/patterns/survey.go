@@ -16,7 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fspath"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -135,7 +135,7 @@ func (m *Module) addHarness(dir string) {
 func (s *surveyor) enter(dir string, in scope) error {
 	skipped := isSkipped(filepath.Base(dir)) || in.ignores(dir)
 	if module.IsRoot(dir) {
-		if _, err := rewrite.ReadManifest(dir); err == nil || strings.Contains(filepath.Base(dir), "@") {
+		if _, err := manifest.ReadManifest(dir); err == nil || strings.Contains(filepath.Base(dir), "@") {
 			return nil // an instrumented or a downloaded copy
 		}
 		in = open(dir)

@@ -10,11 +10,12 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // check leaves out what cannot be instrumented. It replaces a watch of which each build would warn.
-func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
+func (o Options) check(ctx context.Context, loaded *typecheck.Loaded, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
 	temp, err := lease.Temp("suggest")
 	if err != nil {
 		return nil, err
@@ -24,8 +25,9 @@ func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, 
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
-	p, err := loaded.NewPlan(ctx, rewrite.Config{
-		Dir: dir, Patterns: patterns, Sidecars: slices.Concat(o.Sidecars, []string{name}), Target: ijon.Files,
+	p, err := rewrite.NewPlan(ctx, rewrite.Config{
+		Loaded: loaded,
+		Dir:    dir, Patterns: patterns, Sidecars: slices.Concat(o.Sidecars, []string{name}), Target: ijon.Files,
 		NoCounters: true, Compiler: o.Compiler,
 	})
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/project/deps"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/typecheck"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
@@ -39,7 +39,7 @@ type Suggestion struct {
 
 // Options say where suggestions are found.
 type Options struct {
-	Compiler     rewrite.Compiler
+	Compiler     typecheck.Compiler
 	Dependencies bool     // also in what the packages import
 	Sidecars     []string // files with which they must not conflict
 }

@@ -7,16 +7,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Trial is what a cluster has done that was built with the [Sidecar] of some suggestions.
 type Trial struct {
-	Manifest *rewrite.Manifest // of the build
-	Sidecar  string            // the base name of the file
-	Steady   []wire.Record     // the census of a run without faults, after its startup
-	Visited  map[string]bool   // the states of all runs, by name
+	Manifest *manifest.Manifest // of the build
+	Sidecar  string             // the base name of the file
+	Steady   []wire.Record      // the census of a run without faults, after its startup
+	Visited  map[string]bool    // the states of all runs, by name
 }
 
 // Why a suggestion is dropped.

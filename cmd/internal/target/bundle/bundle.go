@@ -19,7 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/manifest"
 )
 
 // Format is the version of the layout and of the index.
@@ -174,7 +174,7 @@ func (p *Package) Source() *build.Package {
 
 // Binary returns the target of a package with fuzz functions.
 func (p *Package) Binary() (*build.Binary, error) {
-	m := new(rewrite.Manifest)
+	m := new(manifest.Manifest)
 	if err := wholefile.ReadJSON(filepath.Join(p.bin, manifestName), m, "make the bundle again"); err != nil {
 		return nil, err
 	}

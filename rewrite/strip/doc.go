@@ -1,0 +1,2 @@
+// Package strip removes the //ijon: comments from Go files.
+package strip
