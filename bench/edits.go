@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 )
 
 // This file tests a property: after harmless edits, a shrunk scenario fails while its bug is there, and passes once

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 )
 
@@ -16,7 +16,7 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	var b stored.Bisection
 	arg, flags := newInputArg("bisect", stderr)
 	flags.StringVar(&b.Module, "module", "", "try the versions of `MODULE`")
-	flags.IntVar(&b.Runs, "around", engine.BisectRule.Least, "try `N` similar runs and N random runs before a version passes; the default rises for a rare failure")
+	flags.IntVar(&b.Runs, "around", engines.BisectRule.Least, "try `N` similar runs and N random runs before a version passes; the default rises for a rare failure")
 	flags.Func("versions", "try only the versions in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
 		b.Among, err = annot.ParseVersionRange(text)
 		return err

@@ -23,7 +23,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer in.Close()
-	if !in.Engine.Scenarios || in.Kind == stored.Scenario {
+	if !in.Engine.HasScenarios() || in.Kind == stored.Scenario {
 		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster or of nodes (name an input of a harness that calls cluster.Fuzz or nodes.Fuzz)", flags.Arg(0))
 	}
 	converted, o, err := in.Convert(ctx, in.Flat.Data)

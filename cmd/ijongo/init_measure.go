@@ -13,7 +13,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -47,8 +48,8 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		return err
 	}
 	defer in.Close()
-	if !in.Engine.Servers {
-		return fmt.Errorf("ijongo init: -measure: %s is no simulated cluster (in a harness of nodes, set c.Timeout by hand)", pathArg(dir))
+	if err := in.Engine.Refuse(engine.MeasureTimes, pathArg(dir)); err != nil {
+		return fmt.Errorf("ijongo init: -measure: %w", err)
 	}
 	calm, err := in.Run(ctx, []byte(scaffold.Calm), true)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/command/mutants"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket/cloud"
@@ -88,7 +89,7 @@ func (f *mutantsFlags) parse(args []string) (operands []string, err error) {
 	})
 	fs.StringVar(&info.Changed, "changed", "", "try only mutants in code that has changed since a git `REVISION`; also takes FILE.diff or MODULE@VERSION")
 	fs.Uint64Var(&f.Seed, "seed", 1, "use seed `N`; the same seed gives the same sample and the same verdicts")
-	fs.Uint64Var(&f.Execs, "execs", 0, fmt.Sprintf("try each mutant with `N` runs, after a search of the unchanged code (default %d for a cluster, otherwise %d)", mutants.ClusterExecs, mutants.OtherExecs))
+	fs.Uint64Var(&f.Execs, "execs", 0, fmt.Sprintf("try each mutant with `N` runs, after a search of the unchanged code (default %d for a cluster, otherwise %d)", engines.Cluster.Budget().Mutant, engines.Bytes.Budget().Mutant))
 	fs.DurationVar(&f.Time, "time", 0, "stop after `D`, and report the results so far")
 	fs.IntVar(&f.Workers, "workers", runtime.GOMAXPROCS(0), "try `N` mutants in parallel")
 	fs.Lookup("workers").DefValue = "one per CPU"

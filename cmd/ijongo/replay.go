@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/flake"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -67,7 +68,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if err != nil {
 		return err
 	}
-	if in.Engine.Servers && !arg.Whole && !out.json {
+	if in.Engine.Style().Timeline == engine.Lines && !arg.Whole && !out.json {
 		r.Timeline = report.FoldRepetitions(r.Timeline, r.Records())
 	}
 	switch {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"

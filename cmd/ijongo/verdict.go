@@ -8,8 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
@@ -43,11 +42,8 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 		r.Hash = fmt.Sprintf("%016x", o.Played.Hash)
 	}
 	if r.Verdict == verdict.Failed {
-		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
-		if in.Engine.Servers {
-			r.Headline = symptom.Of(o).Headline()
-		}
-		if s := engine.Parse(o.Input, in.Description).Scenario; s != nil {
+		r.Key, r.Headline, r.Text = o.Key, in.Engine.Headline(o), o.Text
+		if s := engines.Parse(o.Input, in.Description).Scenario; s != nil {
 			r.Seed = &s.Seed
 		}
 	}
@@ -66,11 +62,11 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", report.Unchecked)
 	}
-	if !in.Engine.Scenarios {
+	if !in.Engine.HasScenarios() {
 		o.Timeline = report.NameEvents(o.Timeline)
 	}
 	text := asLines(o.Timeline) + report.Outcome(in, o, r.Verdict) + more
-	if in.Engine.Scenarios {
+	if in.Engine.HasScenarios() {
 		text = in.Target.Sources(ctx).Localize(text)
 	}
 	return cmp.Or(w.print("verdict", r, text), exitBy(r.Verdict))

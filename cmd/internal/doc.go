@@ -26,7 +26,7 @@
 //     an event, which campaign/events.go passes to the next. campaign/suspects.go queues the run as a suspect.
 //  5. Decide in campaign/triage/triage.go reruns it in a fresh process. If it fails again, campaign/folder stores
 //     it. From here on it is a parsed scenario, in a repro.Input.
-//  6. campaign/refine/shrink.go shrinks it, and records its timeline. The table in failure/engine/kind.go leads to
+//  6. campaign/refine/shrink.go shrinks it, and records its timeline. The table in engine/kind.go leads to
 //     the shrinker of nodes, failure/shrink/nodes.go. If there are failures to tell apart, their causes are
 //     compared.
 //  7. campaign/report.go has campaign/answer answer the goals, and campaign/progress/verdict.go give the verdict.
@@ -35,7 +35,7 @@
 //
 // For a cluster, the first three steps are in search, player and driver of runtime/internal/clusters.
 //
-// Every command that later reruns the failure gets its verdict from failure/judge. A scenario runs with other
+// Every command that later reruns the failure gets its verdict from engine/judge. A scenario runs with other
 // seeds, and with the changes of runtime/tool/neighbor. runtime/tool/scenario/rules turns those runs into the
 // verdict, for nodes also in plain go test.
 //

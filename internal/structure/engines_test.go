@@ -77,7 +77,7 @@ func TestPartsListTheirPackages(t *testing.T) {
 }
 
 // mostQuestions bounds the lines that ask which engine runs. Most of them are in the parser of scenarios, in the
-// rules that judge them, and in package cmd/internal/failure/engine.
+// rules that judge them, and in package cmd/internal/engine.
 const mostQuestions = 40
 
 // asksForEngine matches such a line, and also the declarations that it uses.

@@ -19,6 +19,7 @@ var layers = [][]string{
 	{"cmd/internal/command"},
 	{"cmd/internal/target"},
 	{"cmd/internal/campaign"},
+	{"cmd/internal/engine"},
 	{"cmd/internal/failure"},
 	{"cmd/internal/build"},
 	{"cmd/internal/project"},

@@ -4,7 +4,7 @@
 //
 //   - Imports run downwards.
 //   - The engines import what they have in common from runtime/internal/common, and never each other.
-//   - Outside the runtime, cmd/internal/failure/engine chooses between the engines.
+//   - Outside the runtime, cmd/internal/engine chooses between the engines.
 //   - Build settings travel in a goenv.Env, and never in the process's environment.
 package structure
 

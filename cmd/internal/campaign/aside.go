@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -110,7 +110,7 @@ func (s *search) keepDearest() error {
 			return "", err
 		}
 		file := filepath.Join(dir, strconv.Itoa(rank)+judge.ScenarioExt)
-		return folder.Relative(s.Folder.Dir, file), wholefile.Write(file, s.triage.NewFailure(*o, engine.Parse([]byte(o.Played.Scenario), s.desc)).Input, 0o644)
+		return folder.Relative(s.Folder.Dir, file), wholefile.Write(file, s.triage.NewFailure(*o, engines.Parse([]byte(o.Played.Scenario), s.desc)).Input, 0o644)
 	})
 }
 

@@ -15,7 +15,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -56,6 +57,7 @@ type Config struct {
 	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
 	Near *judge.Scenario
 	near wire.NearConfig
+	plan engine.Plan
 
 	scenarios []*judge.Scenario // the scenarios in testdata that the campaign runs
 	unread    []error           // an error for each scenario there that cannot be read
@@ -142,7 +144,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(c.checkGoal(d), c.checkSteering(d)); err != nil {
+	if err := cmp.Or(c.checkGoal(d), c.planSearch(d)); err != nil {
 		return nil, err
 	}
 	for line := range strings.Lines(d.Note) {
@@ -154,7 +156,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.studyKnown(meter.WithTask(ctx, wire.TaskExamine), d); err != nil {
 		return nil, err
 	}
-	c.chooseSteering(d)
+	c.followPlan()
 	if err := c.Folder.WriteInfo(); err != nil {
 		return nil, err
 	}

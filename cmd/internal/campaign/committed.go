@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -34,7 +34,7 @@ type failingScenario struct {
 // readCommitted sets c.scenarios to the committed scenarios that the campaign's build can judge, apart from known
 // bugs. It logs each scenario that it cannot read or judge.
 func (c *Config) readCommitted(d *wire.Description) {
-	if !engine.Of(d).Scenarios {
+	if !engines.Of(d).HasScenarios() {
 		return
 	}
 	all, unread := judge.Committed(c.Target.Dir, c.Target.Name)
@@ -132,7 +132,7 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 		s.noteUnjudged(f, "it goes beyond the limits of the harness")
 		return nil
 	}
-	v, err := j.Decide(ctx, f, f.Runs(engine.ReplayRule, s.desc))
+	v, err := j.Decide(ctx, f, f.Runs(engines.ReplayRule, s.desc))
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,10 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 
 // trustsOneRun reports whether one passing run is enough for a scenario. That holds for the mutants of a cluster,
 // whose searches set NoSeeds: runs are slow, and every mutant would repeat them.
-func (s *search) trustsOneRun() bool { return s.NoSeeds && engine.Of(s.desc).Costly }
+func (s *search) trustsOneRun() bool {
+	b := engines.Of(s.desc).Budget()
+	return s.NoSeeds && !b.Affords(b.Similar)
+}
 
 // recordScenario records the verdict on a scenario, given its first run. It writes pass if the scenario has passed.
 func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *rules.Verdict, pass passFile) error {

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -123,9 +123,9 @@ func (s *search) keepNearest(ctx context.Context) error {
 		}
 		best := f.Nearest
 		run, depth := s.triage.NewFailure(*best.Run, s.inputOf(best.Run)), funnel.Depth(best.Depth)
-		if q.Suspicion != nil && run.Steps && !s.triage.Kind.Servers && depth.Stages() > 0 { // so that a replay marks them
+		if q.Suspicion != nil && run.Steps && depth.Stages() > 0 { // so that a replay marks them
 			stages := scenario.Stages{Suspicion: q.Suspicion.Name, Passed: depth.Stages(), Of: q.Last.Stages()}
-			run.EditScenario(s.desc, func(c *scenario.Scenario) { c.Stages = stages })
+			run.EditScenario(s.desc, func(c *scenario.Scenario) { engines.For(c).MarkStages(c, stages) })
 		}
 		file, err := s.Folder.KeepForGoal(q.Name, run, best.Passes && depth >= q.Last)
 		if err != nil {
@@ -139,9 +139,9 @@ func (s *search) keepNearest(ctx context.Context) error {
 // inputOf returns the input that repeats a run of a worker.
 func (s *search) inputOf(o *wire.Outcome) repro.Input {
 	if o.Played != nil && o.Played.Scenario != "" {
-		return engine.Parse([]byte(o.Played.Scenario), s.desc)
+		return engines.Parse([]byte(o.Played.Scenario), s.desc)
 	}
-	return engine.Parse(o.Input, s.desc)
+	return engines.Parse(o.Input, s.desc)
 }
 
 // answers returns those of the search so far. The account may be nil.

@@ -8,8 +8,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -80,7 +80,7 @@ func (s *search) addRepeat(j triage.Suspect) {
 		s.setAside(j.Left("while too many others waited to be examined"))
 		return
 	}
-	j.Parsed = engine.Parse(j.Input, s.desc)
+	j.Parsed = engines.Parse(j.Input, s.desc)
 	j.Size = repro.Harness{Description: s.desc}.Size(j.Parsed)
 	s.jobs.add(j)
 }

@@ -9,8 +9,9 @@ import (
 	"sort"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -30,7 +31,7 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 		}
 		files = append(files, c.Near)
 		c.Logf("searching near %s; %s lists the edits as they are tried", quote.ShortPath(c.Near.Path), quote.ShortPath(filepath.Join(dir, wire.NearLog)))
-	case c.AFL == nil && !c.NoSeeds && engine.Of(d).Edits:
+	case c.AFL == nil && !c.NoSeeds && engines.Of(d).Refuse(engine.SearchNear, c.Target.Name) == nil:
 		files = c.scenarios
 	}
 	if err := os.RemoveAll(dir); err != nil || len(files) == 0 {
@@ -49,12 +50,10 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 // pace, Near gets the times at which its steps act now.
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
-	switch kind := engine.Of(d); {
-	case kind.Scenarios && !kind.Edits:
-		return f.Errorf(scenario.Pos{}, "-near is for clusters, and %s is a harness of nodes (ijongo replay -seeds N tries the scenario with other seeds)", c.Target.Name)
-	case !kind.Edits:
-		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
-	case c.Known.HasScenario(s):
+	if err := engines.Of(d).Refuse(engine.SearchNear, c.Target.Name); err != nil {
+		return f.Errorf(scenario.Pos{}, "%v", err)
+	}
+	if c.Known.HasScenario(s) {
 		return f.Errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
 	}
 	r := process.NewRunner(c.Target, 2*c.Timeout)

@@ -57,7 +57,8 @@ func (s *search) needOf(ctx context.Context, f *folder.Failure) (n advice.Need, 
 		n.Untested = "it is not shrunk"
 		return n, nil
 	}
-	if len(n.States) == 0 || s.triage.Kind.Costly { // the test would take a cluster many minutes
+	const testRuns = 1000
+	if len(n.States) == 0 || !s.triage.Engine.Budget().Affords(testRuns) {
 		return n, nil
 	}
 	switch {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -181,7 +181,7 @@ func (s *search) addPending() error {
 	}
 	c, err := s.pending.next()
 	if c != nil {
-		c.Parsed = engine.Parse(c.Input, s.desc)
+		c.Parsed = engines.Parse(c.Input, s.desc)
 		s.queue = append(s.queue, *c)
 	}
 	return err

@@ -3,7 +3,6 @@ package campaign
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"runtime"
@@ -12,7 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
@@ -54,13 +54,13 @@ func (c *Config) checkGoal(d *wire.Description) error {
 // fit reduces the workers, and the processes that examine failures, to what the host allows.
 func (c *Config) fit(ctx context.Context, d *wire.Description) (err error) {
 	free, wanted := limits.Host().Free(), c.Workers+runtime.GOMAXPROCS(0)
-	n, cluster := free.Fit(wanted, process.LeastNeed), engine.Of(d).Servers
-	if cluster { // the empty input of another target says little
+	n, e := free.Fit(wanted, process.LeastNeed), engines.Of(d)
+	if !e.RunsInWorker() { // its processes need more than the worker does
 		if n, err = c.Target.Capacity(ctx, c.Timeout, wanted); err != nil {
 			return err
 		}
 	}
-	if cluster && crash.AvoidsNoexec() {
+	if !e.RunsInWorker() && crash.AvoidsNoexec() {
 		c.Logf("/dev/shm is mounted noexec: runs keep their files in %s, which is slower (mount it with exec, or set %s=/dev/shm if no server runs a program that it has written)",
 			crash.SharedMemory(), crash.EnvShared)
 	}
@@ -72,9 +72,9 @@ func (c *Config) fit(ctx context.Context, d *wire.Description) (err error) {
 	if c.Target.Lanes = n; c.KeepGoing || len(c.Known) > 0 {
 		c.Target.Lanes = max(1, n-c.Workers)
 	}
-	cache := limits.Amount{Memory: cmp.Or(c.Target.SnapshotMemory, wire.DefaultSnapshotMemory), Tasks: wire.MaxSnapshotProcesses}
+	cache := limits.Amount{Memory: cmp.Or(c.Target.SnapshotMemory, wire.DefaultSnapshotMemory), Tasks: int64(e.Budget().Snapshots)}
 	// Of n+1 caches, one stands for the runs.
-	if cluster && cache.Memory > 0 && free.Fit(c.Workers+1, cache) <= c.Workers {
+	if cache.Tasks > 0 && cache.Memory > 0 && free.Fit(c.Workers+1, cache) <= c.Workers {
 		c.Logf("the host's limits leave %v: snapshots are dropped when a third of that remains", free)
 	}
 	return nil
@@ -98,7 +98,7 @@ func (c *Config) seed(d *wire.Description) error {
 	switch {
 	case n == 1:
 		c.Logf("resuming: 1 corpus entry, which an earlier search has kept")
-	case n > 0 && engine.Of(d).Servers && c.AFL == nil:
+	case n > 0 && !c.plan.RunsCorpus:
 		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
 	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)
@@ -106,48 +106,21 @@ func (c *Config) seed(d *wire.Description) error {
 	return err
 }
 
-// checkSteering returns an error if the target has no such search as the experiments ask for.
-func (c *Config) checkSteering(d *wire.Description) error {
-	switch {
-	case !engine.Of(d).Strikes:
-		return nil
-	case c.AsBytes && c.Steer == wire.SteerCheck:
-		return errors.New("-x feedback searches nodes as bytes, and -x steer=check draws their steps (leave out one of them)")
-	case c.AsBytes && c.Without != "":
-		return errors.New("-x feedback searches nodes as bytes, and -x without names a part of their default search (leave out one of them)")
-	}
-	for name := range strings.SplitSeq(c.Without, ",") {
-		if name != "" && !slices.Contains(wire.NodesMechanisms, name) {
-			return fmt.Errorf("-x without: the search of nodes has no mechanism %q (write some of %s)", name, strings.Join(wire.NodesMechanisms, ", "))
-		}
-	}
-	return nil
-}
-
-// drawsSteps reports whether the target has a search of its own, which draws scenarios instead of bytes.
-func (c *Config) drawsSteps(d *wire.Description) bool {
-	return c.AFL == nil && (engine.Of(d).Servers || engine.Of(d).Strikes && !c.AsBytes)
-}
-
-// chooseSteering decides how a target is searched. No channel of the engine guides a search that draws steps.
-func (c *Config) chooseSteering(d *wire.Description) {
-	if !c.drawsSteps(d) {
-		if c.Without != "" {
-			c.Logf("-x without has no effect: it names parts of the search of a cluster or of nodes, and this harness has neither")
-		}
-		if engine.Of(d).Strikes && c.AFL == nil && len(c.Feedback) == 0 {
-			c.Feedback = []string{wire.NoFeedback}
-		}
-		c.Steer = wire.SteerOff
-		return
-	}
-	c.Feedback, c.Steer = nil, cmp.Or(c.Steer, wire.SteerOn)
-	if c.Steer == wire.SteerOff {
-		c.Logf("the search is random")
-	}
-}
-
 // studyKnown finds the causes of the known scenarios.
 func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 	return c.Known.Study(ctx, d, known.Options{Target: c.Target, Timeout: c.Timeout, Shrink: c.Shrink, Unminimized: c.Unminimized, Logf: c.Logf})
+}
+
+// planSearch lets the engine plan the search. It returns an error if there is no such search as the flags ask for.
+func (c *Config) planSearch(d *wire.Description) (err error) {
+	c.plan, err = engines.Of(d).Plan(engine.Options{UsesAFL: c.AFL != nil, AsBytes: c.AsBytes, Feedback: c.Feedback, Steer: c.Steer, Without: c.Without})
+	return err
+}
+
+// followPlan makes the plan the configuration of the workers, and logs its notes.
+func (c *Config) followPlan() {
+	c.Feedback, c.Steer = c.plan.Feedback, c.plan.Steer
+	for _, note := range c.plan.Notes {
+		c.Logf("%s", note)
+	}
 }

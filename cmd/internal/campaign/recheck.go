@@ -8,8 +8,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -94,7 +95,7 @@ func (s *search) recheckFailure(ctx context.Context, f *folder.Failure, report b
 	wasFixed := stored.Result == rules.Fixed
 	runs := 0 // the judge always makes one run, which is enough to notice that a fix has been reverted
 	if !wasFixed {
-		runs = stored.Runs(engine.ReplayRule, s.desc)
+		runs = stored.Runs(engines.ReplayRule, s.desc)
 	}
 	s.triage.Runner.Fresh()
 	v, err := s.judge().Decide(ctx, stored, runs)
@@ -133,7 +134,7 @@ func (s *search) reportEarlier(f *folder.Failure, run wire.Outcome) error {
 
 // reportScenario reports the failing run of the scenario in a file, which stays as it is.
 func (s *search) reportScenario(ctx context.Context, name, file string, o wire.Outcome) error {
-	f, err := s.triage.Establish(ctx, s.triage.Runner, triage.Suspect{Outcome: o, Parsed: engine.Parse(o.Input, s.desc)})
+	f, err := s.triage.Establish(ctx, s.triage.Runner, triage.Suspect{Outcome: o, Parsed: engines.Parse(o.Input, s.desc)})
 	if f == nil {
 		s.setAside(triage.AsideOf(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
 		return err
@@ -141,7 +142,7 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 	f.Name = folder.NameOf(f.Key+"\x00"+name, f.Key)
 	f.ScenarioFile = file
 	f.Committed = true
-	if !s.triage.Kind.Servers && f.Shrinks() { // the report of bytes or nodes is a diagram
+	if s.triage.Engine.Style().Shows(engine.Events) && f.Shrinks() {
 		traced, err := s.triage.Runner.Failure(f.ParsedInput(), s.desc).Trace(ctx)
 		if err != nil {
 			return err

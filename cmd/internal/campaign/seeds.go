@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -25,7 +25,7 @@ const (
 // starts from an empty schedule.
 func Seeds(d *wire.Description, seed uint64) (inputs [][]byte) {
 	for _, s := range d.Seeds {
-		if len(s) > 0 && engine.Parse(s, d).Scenario == nil {
+		if len(s) > 0 && engines.Parse(s, d).Scenario == nil {
 			inputs = append(inputs, s)
 		}
 	}
@@ -81,7 +81,8 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 	}
 	r := process.NewRunner(s.Target, 2*s.Timeout)
 	defer r.Fresh()
-	if engine.Of(s.desc).Strikes {
+	const trialRuns = 1000
+	if e := engines.Of(s.desc); e.HasScenarios() && e.Budget().Affords(trialRuns) {
 		if undecided, err := s.decidesNothing(ctx, r); undecided || err != nil {
 			return 0, err
 		}

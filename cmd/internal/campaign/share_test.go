@@ -18,7 +18,7 @@ import (
 func TestExaminingShare(t *testing.T) {
 	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), meter.New()
 	s.tally = newTally(nil, 1)
-	s.Known = known.Bugs{{Cause: &cause.Cause{Key: "another"}}}
+	s.Known = known.Bugs{{Cause: &cause.Cause{Evidence: otherBug{}}}}
 	by := &triage.Triage{Folder: new(folder.Folder), Known: s.Known}
 	by.Target.SetMeter(m)
 	s.refiner = refine.New(by, refine.Config{})
@@ -61,3 +61,8 @@ func TestExaminingShare(t *testing.T) {
 		t.Errorf("after the workers have ended: job %d, %d runs wait, %d are unaccounted", job, len(s.jobs.waiting), p.Unaccounted)
 	}
 }
+
+// otherBug is the evidence of a cause that explains no failure of the test.
+type otherBug struct{ cause.Evidence }
+
+func (otherBug) Concerns(string) bool { return false }

@@ -30,7 +30,10 @@ func TestChooseSteering(t *testing.T) {
 		}
 		c.config.Feedback = []string{"edges"}
 		c.config.fill()
-		if c.config.chooseSteering(d); c.config.Steer != c.want || (c.config.Feedback != nil) != c.guided {
+		if err := c.config.planSearch(d); err != nil {
+			t.Fatal(err)
+		}
+		if c.config.followPlan(); c.config.Steer != c.want || (c.config.Feedback != nil) != c.guided {
 			t.Errorf("%s: mode %q with feedback %v", c.name, c.config.Steer, c.config.Feedback)
 		}
 	}
@@ -54,10 +57,10 @@ func TestSteeringOfNodes(t *testing.T) {
 	} {
 		c := test.config
 		c.fill()
-		err := c.checkSteering(d)
+		err := c.planSearch(d)
 		got := fmt.Sprint(err)
 		if err == nil {
-			c.chooseSteering(d)
+			c.followPlan()
 			got = fmt.Sprintf("%s %v", c.Steer, c.Feedback)
 		}
 		if !strings.Contains(got, test.want) {

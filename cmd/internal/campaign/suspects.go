@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -49,7 +49,7 @@ func (s *search) addSuspect(c triage.Suspect, how comparison) {
 		return
 	}
 	s.seen[c.Key] = true
-	c.Parsed = engine.Parse(c.Input, s.desc)
+	c.Parsed = engines.Parse(c.Input, s.desc)
 	s.saveUnconfirmed(c)
 	s.queue = append(s.queue, c)
 }

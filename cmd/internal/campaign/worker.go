@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -118,7 +118,7 @@ type farewell struct {
 func (w *worker) convertDraft(ctx context.Context, draft []byte) ([]byte, error) {
 	r := process.NewRunner(w.Target, max(w.Timeout, process.DefaultTimeout))
 	defer r.Fresh()
-	in, err := engine.Lasting(meter.WithTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.Harness(w.desc), engine.Parse(draft, w.desc))
+	in, err := engines.Lasting(meter.WithTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.Harness(w.desc), engines.Parse(draft, w.desc))
 	return in.Data, err
 }
 

@@ -1,27 +1,25 @@
-// Package failure has no code. The packages below it work on one failing input, by running it and variants of it.
+// Package failure has no code. The packages below it work on one failing input, by running it and variants of it. They
+// have what the engines share; see package engine.
 //
 // These serve all the others:
 //
 //	lab         runs the variants of a scenario
-//	engine      chooses between bytes, nodes and clusters
 //	repro       an input, which it runs again to measure how often it fails
-//	visit       the states that a run of a cluster has visited
+//	visit       the states that a run has visited
 //
-// These make a failure smaller:
+// These are the frames that each engine fills:
 //
-//	shrink      the loop that keeps a smaller input, and the passes of each engine
-//	narrow      the few system calls that a lasting fault has to meet
+//	shrink      the loop that keeps a smaller input
+//	cause       what the failure needs, which tells two bugs apart
+//	experiment  changes one thing in the run, and tells a cause from luck
 //
-// These say what it is:
+// These say what a run has done:
 //
 //	symptom     what went wrong, in words
-//	cause       what the failure needs, which tells two bugs apart
-//	experiment  changes one thing in the run, for ijongo explain
 //	trait       what failing runs do and passing runs do not
 //
-// These decide whether a stored failure is back after an edit:
+// These help to decide whether a stored failure is back after an edit:
 //
-//	judge       the verdict
 //	stages      how far runs get along a suspicion, and a short search for it
 //	place       what has become of the place that a step waits for
 package failure

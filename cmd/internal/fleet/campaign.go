@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/cmd/internal/target"

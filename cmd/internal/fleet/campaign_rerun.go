@@ -8,8 +8,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -125,5 +125,5 @@ func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *folder.Failure)
 	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc, Executable: r.runner.Target().Binary}
 	j.Code = r.Target.Checks
 	stored := f.Record()
-	return j.Decide(ctx, stored, stored.Runs(engine.ReplayRule, r.desc))
+	return j.Decide(ctx, stored, stored.Runs(engines.ReplayRule, r.desc))
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
@@ -42,7 +43,7 @@ func eventNumber(event int) string {
 // inputMessage returns the text of a failure without its key, which the title has shown. It shortens the paths in
 // a stack.
 func inputMessage(key, text string, sources *source.Finder) string {
-	text = explanation.WithoutKey(key, text)
+	text = symptom.WithoutKey(key, text)
 	if len(crash.Frames(text)) > 0 || strings.HasPrefix(key, wire.NodeDeadlockCheck) || strings.HasPrefix(key, wire.NodeHangCheck) {
 		return sources.Abbreviate(text)
 	}
@@ -80,32 +81,4 @@ func NameEvents(timeline []string) (lines []string) {
 // describesEvent reports whether a row says what its event does, as opposed to a consequence of the event.
 func describesEvent(r story.Row) bool {
 	return r.Kind == story.Message || r.Kind == story.Lost || r.Kind == story.Act || r.Kind == story.Note
-}
-
-// bytesFailure reports a failure that is known by its bytes.
-func (o *Search) bytesFailure(d *doc.Document, f *folder.Failure) {
-	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	if o.Target.Package.Simulated { // a cluster's check has a name that reads as good news without "violated:"
-		d.Quote(f.Text)
-	} else {
-		d.Quote(inputMessage(f.Key, f.Text, o.Sources))
-	}
-	d.Gap()
-	d.Sources = o.Sources
-	what, file := "input", fileOf(f)
-	if f.Events {
-		what = "schedule"
-		o.drawEvents(d, f)
-	}
-	d.Field(what, "%s%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found), foundIn(f))
-	addFlakyRate(d, f)
-	o.remarks(d, f)
-	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
-		d.Field("file", "%s", near(file))
-	}
-	o.addTestCommand(d, f)
-	d.Field("replay", "%s", commandOn("replay", file))
-	if f.Events {
-		d.Field("why", "%s", commandOn("explain", file))
-	}
 }

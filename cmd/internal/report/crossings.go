@@ -32,7 +32,7 @@ func crossingLines(ran []manifest.Cause) []string {
 // or does not repeat.
 func isDoubtful(f *folder.Failure) bool {
 	s := f.Parsed
-	return s != nil && !hasServers(f) && (len(s.Steps) == 0 || f.Flaky())
+	return s != nil && engineOf(f).RunsInWorker() && (len(s.Steps) == 0 || f.Flaky())
 }
 
 // addDoubts lists the crossings that have run, if they may explain a failure.

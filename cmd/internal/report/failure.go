@@ -11,10 +11,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/origin"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
-	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
@@ -35,75 +34,10 @@ const (
 	firstLines      = 8  // of its message, before it is shrunk
 )
 
-// Failure returns the report of a failure as text.
-func (o *Search) Failure(f *folder.Failure) string {
-	return doc.Text(func(d *doc.Document) {
-		switch s := f.Parsed; {
-		case s == nil:
-			o.bytesFailure(d, f)
-		case !hasServers(f):
-			o.nodesFailure(d, f, s)
-		default:
-			o.clusterFailure(d, f, s)
-		}
-	})
-}
-
-// hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
-func hasServers(f *folder.Failure) bool { return engine.OfScenario(f.Parsed).Servers }
-
-// clusterFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
-func (o *Search) clusterFailure(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
-	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
-	o.evidence(d, f, s)
-	o.remarks(d, f)
-	o.scenarioRemarks(d, f, s)
-	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
-	if f.FoundIn.Run > 0 {
-		d.Field("found", "in %s", f.FoundIn.String())
-	}
-	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
-	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
-}
-
-// evidence adds the message, the steps and the cause of a cluster's failure.
-func (o *Search) evidence(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
-	d.Sources = o.Sources
-	d.Quote(symptomOf(f).Message(reportedCalls))
-	d.Gap()
-	d.Fields("steps", stepLines(f, s)...)
-	addWaits(d, f)
-	if !o.cause(d, f) {
-		noCause(d, f)
-	}
-	causeRemarks(d, f)
-	addFlakyRate(d, f)
-}
-
-// Finding returns the report of a failure without advice and commands, for the live view and the coverage page.
-// Its first line says what went wrong, and the others are indented.
-func Finding(f *folder.Failure, sources *source.Finder) string {
-	return doc.Text(func(d *doc.Document) {
-		if hasServers(f) {
-			d.Line("%s", headline(f))
-			(&Search{Sources: sources}).evidence(d, f, f.Parsed)
-		} else {
-			d.Line("%s", doc.Words(f.Key))
-			d.Sources = sources
-			d.Quote(f.Text)
-			d.Gap()
-			addFlakyRate(d, f)
-		}
-		d.Field("file", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.SymptomOf != "", ", a symptom of %s", f.SymptomOf))
-	})
-}
-
 // postedFailure reports a failure with all that it takes to repeat it elsewhere.
 func (o *Search) postedFailure(d *doc.Document, f *folder.Failure, from origin.Origin) error {
-	title, message := f.Key, f.Text
-	if hasServers(f) {
-		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
-	}
+	e := engineOf(f)
+	title, message := e.Headline(outcomeOf(f)), e.Message(outcomeOf(f))
 	d.Sources = o.Sources
 	d.Heading(3, "%s", doc.Name(title))
 	if from.Answer != "" {
@@ -116,7 +50,7 @@ func (o *Search) postedFailure(d *doc.Document, f *folder.Failure, from origin.O
 	causeRemarks(d, f)
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
-			if !hasServers(f) {
+			if e.Style().Timeline == engine.Diagram {
 				explanation.DrawEvents(d, f.Records, f.Timeline, doc.ScreenLines, eventNumber)
 				return
 			}
@@ -128,8 +62,10 @@ func (o *Search) postedFailure(d *doc.Document, f *folder.Failure, from origin.O
 
 func headline(f *folder.Failure) string { return symptomOf(f).Headline() }
 
-func symptomOf(f *folder.Failure) symptom.Symptom {
-	return symptom.Of(wire.Outcome{Key: f.Key, Check: f.Check, Text: f.Text, Facts: f.Facts})
+func symptomOf(f *folder.Failure) symptom.Symptom { return symptom.Of(outcomeOf(f)) }
+
+func outcomeOf(f *folder.Failure) wire.Outcome {
+	return wire.Outcome{Key: f.Key, Check: f.Check, Text: f.Text, Facts: f.Facts}
 }
 
 // mostInput is the longest input that a comment has, in bytes of its text.
@@ -179,7 +115,7 @@ func (o *Search) cause(d *doc.Document, f *folder.Failure) bool {
 
 // noCause says what the last power cuts have lost, and why there is no cause, unless a remark does.
 func noCause(d *doc.Document, f *folder.Failure) {
-	losses, left := visit.Losses(f.Records)
+	losses, left := symptom.Losses(f.Records)
 	label := "power"
 	for _, r := range losses {
 		d.Field(label, "%v", r)

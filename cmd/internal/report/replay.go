@@ -8,11 +8,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
-	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -24,13 +22,7 @@ import (
 // Outcome says how a run of a stored input, and the runs like it, have ended.
 func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
 	name := in.Target.Name
-	title := o.Key
-	message := explanation.WithoutKey(o.Key, o.Text)
-	if in.Engine.Servers {
-		title, message = symptom.Of(o).Headline(), symptom.Of(o).Message(symptom.AllCalls)
-	} else if in.Engine.Scenarios {
-		title = explanation.NodesTitle(o.Key, o.Text)
-	}
+	title, message := in.Engine.Title(o), in.Engine.WithoutTitle(o.Key, in.Engine.Message(o))
 	return doc.Text(func(d *doc.Document) {
 		switch {
 		case v == verdict.Failed:
@@ -67,8 +59,8 @@ func Changes(s *scenario.Scenario, v *rules.Verdict) (lines []string) {
 	} else if s.Tool != "" && s.Tool != folder.Version() {
 		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, folder.Version())
 	}
-	if s.OfNodes && len(s.Steps) == 0 {
-		what += ", or nodes keep something in the process from run to run"
+	if len(s.Steps) == 0 {
+		what += engines.For(s).Words().EmptyRunDiffers
 	}
 	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix or an upgrade)", what))
 }
@@ -96,7 +88,7 @@ func Verdict(s *scenario.Scenario, v *rules.Verdict) string {
 func describePass(s *scenario.Scenario, v *rules.Verdict) string {
 	text := "passes with " + plural.Of(v.Seeds(), "seed")
 	waitsAsWritten := v.Remark == "" && len(s.States()) > 0
-	if engine.OfScenario(s).Servers || waitsAsWritten {
+	if engines.For(s).Words().CountsCompleteRuns || waitsAsWritten {
 		text += fmt.Sprintf(", of which %d took all steps", v.Effective)
 	}
 	text += "; " + failedBefore(s) + "\n"

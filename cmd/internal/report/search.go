@@ -12,7 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/command/origin"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -76,7 +77,8 @@ func (o *Search) Failed(f *folder.Failure) (preview string) {
 	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking
 	o.logf("%s: %s (fails again in %d of %s)%s", what, f.Key, f.Hits, plural.Of(f.Runs, "run"),
 		doc.If(shrinks, "; shrinking %s", plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))))
-	if !shrinks || !hasServers(f) {
+	const shrinkRuns = 1000
+	if !shrinks || engineOf(f).Budget().Affords(shrinkRuns) {
 		return ""
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -201,7 +203,7 @@ func (o *Search) FailureNotes(r campaign.Result) {
 	r.Forgotten = nil
 	// An early failure may end the search before it injects a fault at any state, so a note on that would mislead.
 	// Only runs that have differed from their replays are still worth a note.
-	if engine.OfSearch(r.Steering).Strikes && r.Steering.Differed == 0 {
+	if engines.OfSearch(r.Steering).Style().Shows(engine.Injections) && r.Steering.Differed == 0 {
 		r.Steering = nil
 	}
 	o.Notes(&r)

@@ -10,7 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -57,10 +58,7 @@ func campaignName(s *folder.Status) string {
 
 func resultRows(d *doc.Document, s *folder.Status) {
 	p := s.Progress
-	unit := "event"
-	if engine.OfSearch(p.Steering).Strikes {
-		unit = "step"
-	}
+	unit := engines.OfSearch(p.Steering).Style().Counted
 	const earlier = " after %v of earlier searches"
 	workers := p.Workers
 	rate := p.Rate()
@@ -93,7 +91,7 @@ func resultRows(d *doc.Document, s *folder.Status) {
 }
 
 // hasChannels reports whether channels of feedback guide a search, so that it has arms, cells and muted annotations.
-func hasChannels(s *wire.Steering) bool { return !engine.OfSearch(s).Strikes }
+func hasChannels(s *wire.Steering) bool { return engines.OfSearch(s).Style().Shows(engine.Channels) }
 
 func coverageRows(d *doc.Document, s *folder.Status) {
 	p := s.Progress

@@ -2,10 +2,9 @@ package report
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite/manifest"
@@ -29,20 +28,15 @@ func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 	if s == nil {
 		return nil
 	}
-	switch runs := plural.Of(s.Runs, "run"); {
+	switch {
 	case s.Runs == 0:
 		lines = []string{noDrawnRun}
 	case s.Near != nil && s.Near.Kinds != nil: // a search of -near has no states and no snapshots
 		return nil
-	case s.IgnoresStates():
-	case engine.OfSearch(s).Strikes && s.States == 0 && len(s.Topics) == 0:
-		lines = []string{"the library has no states to strike at, so all steps came at random moments (name some in //ijon: comments)"}
-	case engine.OfSearch(s).Strikes && s.Strikes == 0:
-		lines = []string{fmt.Sprintf("the search has struck at no state in %s, so all steps came at random moments", runs)}
-	case s.States == 0 && !slices.ContainsFunc(s.Topics, func(t wire.Topic) bool { return t.Retired }):
-		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
-	case s.Strikes == 0:
-		lines = []string{"no fault was injected at a state in " + runs}
+	default:
+		if note := engines.OfSearch(s).SteeringNote(s, suggest); note != "" {
+			lines = []string{note}
+		}
 	}
 	switch {
 	case s.Note != "" && s.Branches > 0:

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/messages"
 )
 

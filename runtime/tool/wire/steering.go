@@ -61,14 +61,6 @@ func (s *Steering) OfNodes() bool { return s != nil && s.Nodes != "" }
 // IgnoresStates reports whether the search is one of nodes that never strikes at a state. s may be nil.
 func (s *Steering) IgnoresStates() bool { return s != nil && s.Nodes == SteerOff }
 
-// Strike returns what reports call an action at a state. For nodes it may be a call too.
-func (s *Steering) Strike() string {
-	if s.OfNodes() {
-		return "strike"
-	}
-	return "fault"
-}
-
 // Calls returns the calls of all operations, and how many of them have succeeded. s may be nil.
 func (s *Steering) Calls() (calls, succeeded uint64) {
 	if s == nil {

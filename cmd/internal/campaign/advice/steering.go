@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -16,7 +17,7 @@ func (w *Why) creditSteering(s *wire.Steering) {
 	if s == nil {
 		return
 	}
-	if w.Nodes = engine.OfSearch(s).Strikes; w.Nodes {
+	if w.Nodes = engines.OfSearch(s).Style().Shows(engine.Injections); w.Nodes {
 		w.dropNamesakes()
 	}
 	topics := map[string]wire.Topic{}
@@ -48,7 +49,7 @@ func (w *Why) creditSteering(s *wire.Steering) {
 
 // judgeTopic gives advice on a place for injections. Only a failure can prove its worth; see creditNeeds.
 func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
-	strikes := fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, s.Strike()), t.Struck, plural.Of(t.States, "state"))
+	strikes := fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, injection(s)), t.Struck, plural.Of(t.States, "state"))
 	switch {
 	case t.Strikes > 0 && t.Retired:
 		return unproven, strikes + "; its until has been true"
@@ -61,7 +62,7 @@ func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
 	case s.IgnoresStates():
 		return unused, "this search strikes at no state"
 	}
-	return unproven, "it was visited, but has had no " + s.Strike() + " yet"
+	return unproven, "it was visited, but has had no " + injection(s) + " yet"
 }
 
 // dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of
@@ -76,3 +77,6 @@ func (w *Why) dropNamesakes() {
 	}
 	w.Yields = rows
 }
+
+// injection returns what reports call an action of a search at a state.
+func injection(s *wire.Steering) string { return engines.OfSearch(s).Scenarios().Words().Injection }

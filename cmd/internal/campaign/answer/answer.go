@@ -3,7 +3,7 @@ package answer
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -178,7 +178,7 @@ func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) F
 		f.Reached, f.Stages = f.Reached || r.Runs > 0, max(f.Stages, r.Stages)
 	}
 	// A process that dies leaves only bins behind, and that of a cluster gets them at the end of a run.
-	isLost := found.EndsWorker && (len(q.Visits) > 0 || engine.Of(s.Description).Servers)
+	isLost := found.EndsWorker && (len(q.Visits) > 0 || !engines.Of(s.Description).RunsInWorker())
 	f.Unknown = !f.Reached && (isLost || len(runs)+len(again) == 0)
 	if f.Reached && !isLost && len(again) > 0 && again[0].Runs == 0 {
 		f.Needless, f.Reached, f.Stages = true, false, again[0].Stages

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -43,7 +43,7 @@ func (s *Search) addBlock(a *Answer, q *funnel.Question, counted *wire.Funnel) {
 	b := &Block{Place: first.Doc}
 	b.File, b.Line, _ = cover.SplitPos(first.Pos)
 	_, b.End, _ = cover.SplitPos(s.Description.Items[last].Pos)
-	if engine.Of(s.Description).Scenarios {
+	if engines.Of(s.Description).HasScenarios() {
 		b.Between = new(counted.Between)
 	}
 	a.Block = b

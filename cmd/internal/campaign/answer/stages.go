@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/funnel"
@@ -164,19 +165,19 @@ func (s *Search) explainGroup(member *cover.Item) Stage {
 
 // An eventSource says what brings about an event of the world.
 type eventSource struct {
-	fault          string   // in words
-	verbs          []string // of the faults, as the account has them
-	nodes, cluster string   // the constant for c.Faults
+	fault    string                            // in words
+	verbs    []string                          // of the faults, as the account has them
+	constant func(engine.ScenarioWords) string // for c.Faults
 }
 
 var (
-	crashes    = eventSource{"crash", []string{"kill", "powercut", "stop", "wipe", "corrupt", "upgrade"}, "nodes.Crash", "cluster.Kill"}
-	partitions = eventSource{"partition", []string{"partition", "block"}, "nodes.Partition", "cluster.Cut"}
+	crashes    = eventSource{"crash", []string{"kill", "powercut", "stop", "wipe", "corrupt", "upgrade"}, func(w engine.ScenarioWords) string { return w.Crash }}
+	partitions = eventSource{"partition", []string{"partition", "block"}, func(w engine.ScenarioWords) string { return w.Partition }}
 
 	eventSources = map[probe.ID]eventSource{
 		probe.PlaceStart:     crashes,
 		probe.PlaceCrash:     crashes,
-		probe.PlacePowerCut:  {"power cut", []string{"powercut"}, "nodes.Crash", "cluster.Power"},
+		probe.PlacePowerCut:  {"power cut", []string{"powercut"}, func(w engine.ScenarioWords) string { return w.PowerCut }},
 		probe.PlacePartition: partitions,
 		probe.PlaceHeal:      partitions,
 	}
@@ -184,10 +185,10 @@ var (
 
 // explainEvent is explain for an event of the world that never came while an attempt waited for it.
 func (s *Search) explainEvent(place probe.ID, index int) (cause, remedy string) {
-	never, kind := "it never came"+cover.After(index), engine.Of(s.Description)
+	never, e := "it never came"+cover.After(index), engines.Of(s.Description)
 	source, isFault := eventSources[place]
 	switch {
-	case !kind.Scenarios:
+	case !e.HasScenarios():
 		return never + ", because a plain fuzz function has no events of the world", "annotate the place where the harness does that, or use a harness of nodes"
 	case s.Account == nil:
 		return never, reorder
@@ -201,18 +202,15 @@ func (s *Search) explainEvent(place probe.ID, index int) (cause, remedy string) 
 			injected, isAllowed = injected+f.Injected, isAllowed || f.Allowed
 		}
 	}
+	words := e.Scenarios().Words()
 	switch {
 	case injected > 0:
-		if remedy = "search longer, or " + reorder; kind.Servers {
-			remedy = "check c.MostDown and c.FaultsOn, " + remedy
-		}
+		remedy = words.FaultLimits + "search longer, or " + reorder
 		return fmt.Sprintf("%s, although the search has injected %s", never, plural.Of(injected, source.fault)), remedy
 	case isAllowed:
 		return never + ", because the search has injected no " + source.fault, "search longer, and see the row faults of the account"
-	case kind.Servers:
-		return never + ", because the harness allows no " + source.fault, "add " + source.cluster + " to c.Faults"
 	}
-	return never + ", because the harness allows no " + source.fault, "add " + source.nodes + " to c.Faults"
+	return never + ", because the harness allows no " + source.fault, "add " + source.constant(words) + " to c.Faults"
 }
 
 // explainRequest is explainEvent for a request or an answer.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -15,12 +15,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/delta"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
-)
-
-// All differences share so many runs, so that a search that is bounded by time ends soon after.
-const (
-	differenceRuns        = 5000
-	differenceClusterRuns = 30 // each takes a second
 )
 
 // Differences say how often old and new code have decided differently in some runs.
@@ -63,10 +57,7 @@ func (v *Coverage) ShortenDifferences(ctx context.Context, r *process.Runner) er
 		}
 		first += len(i.Bins)
 	}
-	runs := differenceRuns
-	if engine.Of(v.desc).Costly {
-		runs = differenceClusterRuns
-	}
+	runs := engines.Of(v.desc).Budget().Differences // they share these, so that a search that is bounded by time ends soon after
 	defer r.Fresh()
 	for _, bin := range bins {
 		err := v.shorten(ctx, r, bin, runs/len(bins))
@@ -81,7 +72,7 @@ func (v *Coverage) ShortenDifferences(ctx context.Context, r *process.Runner) er
 func (v *Coverage) shorten(ctx context.Context, r *process.Runner, bin uint32, runs int) error {
 	b := v.bins[bin]
 	input, err := os.ReadFile(filepath.Join(v.folder.FirstInputsDir(), b.First))
-	if err != nil || engine.Parse(input, v.desc).Scenario != nil { // text has no bytes to spare
+	if err != nil || engines.Parse(input, v.desc).Scenario != nil { // text has no bytes to spare
 		return err
 	}
 	var last wire.Outcome

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -77,7 +77,7 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 func Settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
 	hasStack := o.Ending == wire.Panic || o.Ending == wire.Violated && withoutNumbers(o.Text) != o.Text
-	if hasStack && engine.OfRun(o).Servers {
+	if hasStack && !engines.OfRun(o).RunsInWorker() {
 		o.Text = Steady(o.Text)
 	} else if hasStack {
 		o.Text = tidy(o.Text)

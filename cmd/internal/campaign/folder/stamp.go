@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
@@ -26,7 +26,7 @@ func Version() string {
 // Scenario returns the scenario of a byte input of the target that i describes, whose
 // package is in pkgDir, and the outcome of its run.
 func (i *Info) Scenario(ctx context.Context, r *process.Runner, pkgDir string, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	s, o, err := engine.Convert(ctx, r, input)
+	s, o, err := engines.Convert(ctx, r, input)
 	if err != nil {
 		return nil, o, err
 	}
@@ -42,7 +42,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Unset: i.Unset, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	i.stampChange(s, pkgDir)
 	if o.Ending != wire.OK {
-		engine.Expect(s, o)
+		engines.Expect(s, o)
 	}
 	if o.Ending == wire.Hang {
 		s.Limit = i.Timeout
@@ -53,11 +53,9 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	repro.Complete(s, o.Played)
 	s.Go = o.Played.Go
 	s.Tool = Version()
-	if engine.OfScenario(s).Servers { // the number of nodes is a setting
-		s.Machines = o.Played.Machines
-	}
+	engines.For(s).Stamp(s, o.Played)
 	if o.Ending != wire.OK {
-		engine.Record(s, o.Played)
+		engines.For(s).Record(s, o.Played)
 		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}
 }

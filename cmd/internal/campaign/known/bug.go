@@ -8,9 +8,10 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -50,8 +51,8 @@ func (bugs Bugs) Study(ctx context.Context, d *wire.Description, c Options) erro
 		if k.studied {
 			continue
 		}
-		if !engine.Of(d).Causes {
-			return k.Errorf(scenario.Pos{}, "%s is neither a simulated cluster nor a harness of nodes (give -known a regular expression)", c.Target.Name)
+		if err := engines.Of(d).Refuse(engine.KnowScenario, c.Target.Name); err != nil {
+			return k.Errorf(scenario.Pos{}, "%v", err)
 		}
 		if err := c.study(ctx, r, d, k); err != nil {
 			return err
@@ -64,7 +65,7 @@ func (bugs Bugs) Study(ctx context.Context, d *wire.Description, c Options) erro
 func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Description, k *Bug) error {
 	s, h := k.Clone(), r.Harness(d)
 	recorded := &judge.Scenario{Scenario: s}
-	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(engine.ReplayRule, h.Description))
+	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(engines.ReplayRule, h.Description))
 	switch {
 	case err != nil:
 		return err
@@ -85,10 +86,11 @@ func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Descript
 	}
 	c.Logf("measuring what the known %s needs, which takes dozens of runs (a regular expression for -known takes none)", k.Path)
 	l := lab.New(ctx, r, (&folder.Failure{Key: v.Outcome.Key, Text: v.Outcome.Text, Facts: v.Outcome.Facts}).Same())
-	found := &cause.Cause{Key: v.Outcome.Key, Scenario: s}
-	if isLong := !engine.OfScenario(s).Servers && len(s.Steps) > cause.MostNodeSteps; !isLong || c.Unminimized {
-		found, err = cause.Of(l, s, found.Key)
+	effort := cause.IfShort
+	if c.Unminimized {
+		effort = cause.Thoroughly
 	}
+	found, err := engines.For(s).Of(l, s, v.Outcome.Key, effort)
 	if err == nil && !found.Known() && !c.Unminimized {
 		found, err = c.studyShrunk(ctx, r, h, found, l)
 	}
@@ -100,7 +102,7 @@ func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Descript
 	}
 	// A scenario without a line "cause" may have needless steps. In the binary that has recorded it, no bug is new.
 	asRecorded := s.Cause == "" && s.Digest != 0 && s.Digest == repro.Digest(k.Scenario.Scenario, v.Outcome.Played)
-	if stated := cause.Stated(k.Scenario.Scenario); !asRecorded && found.NeedsLessThan(stated) {
+	if stated := engines.For(s).Stated(k.Scenario.Scenario); !asRecorded && found.NeedsLessThan(stated) {
 		return k.Errorf(k.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
 			found.String(), stated)
 	}
@@ -114,12 +116,12 @@ func (c *Options) study(ctx context.Context, r *process.Runner, d *wire.Descript
 func (c *Options) studyShrunk(ctx context.Context, r *process.Runner, h repro.Harness, vague *cause.Cause, l *lab.Lab) (*cause.Cause, error) {
 	limited, stop := r.Limit(ctx, c.Shrink)
 	defer stop()
-	smaller, err := engine.FailureOf(h, repro.InputOf(vague.Scenario)).Shrink(limited, l, shrink.Goal{})
+	smaller, err := engines.FailureOf(h, repro.InputOf(vague.Scenario)).Shrink(limited, l, shrink.Goal{})
 	if err != nil && !errors.Is(err, context.Canceled) {
 		return nil, err
 	}
 	l.SetBudget(ctx)
-	return cause.Of(l, smaller.Scenario, vague.Key)
+	return engines.For(smaller.Scenario).Of(l, smaller.Scenario, vague.Key, cause.Thoroughly)
 }
 
 // Causes returns those of the known scenarios that fail with a key.
@@ -157,6 +159,6 @@ func (bugs Bugs) Explain(ctx context.Context, r *process.Runner, d *wire.Descrip
 	if len(causes) == 0 || repro.Fatal(o.Ending) {
 		return false, nil
 	}
-	a, err := cause.Ascribe(ctx, ctx, r.Harness(d), causes, engine.Parse(o.Input, d), o.Key)
+	a, err := r.Failure(engines.Parse(o.Input, d), d).Ascribe(ctx, ctx, causes, o.Key)
 	return a.Cause != nil, err
 }

@@ -3,7 +3,7 @@ package process
 import (
 	"context"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -45,6 +45,6 @@ func (r *Runner) Harness(d *wire.Description) repro.Harness {
 }
 
 // Failure returns a failing input in that harness.
-func (r *Runner) Failure(in repro.Input, d *wire.Description) engine.Failure {
-	return engine.FailureOf(r.Harness(d), in)
+func (r *Runner) Failure(in repro.Input, d *wire.Description) engines.Failure {
+	return engines.FailureOf(r.Harness(d), in)
 }

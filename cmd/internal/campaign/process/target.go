@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/textfile"

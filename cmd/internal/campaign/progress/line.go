@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 )
 
 // shown is the number of best values in a progress line.
@@ -64,11 +62,7 @@ func (p Progress) injected() string {
 	if p.Steering == nil || p.Steering.Strikes == 0 {
 		return ""
 	}
-	verb := "injected"
-	if engine.OfSearch(p.Steering).Strikes {
-		verb = "struck"
-	}
-	return fmt.Sprintf(", %s: %d/%d states", verb, p.Steering.Struck, p.Steering.States)
+	return fmt.Sprintf(", injected: %d/%d states", p.Steering.Struck, p.Steering.States)
 }
 
 // extremes returns the values of the first max and min annotations.

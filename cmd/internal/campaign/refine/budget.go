@@ -12,12 +12,6 @@ import (
 // targets that are not clusters, even if they fail in the last run.
 const shrinkGrace = 5 * time.Second
 
-// The work that each failure gets, however little time is left.
-const (
-	leastWork       = time.Second
-	leastCostlyWork = 5 * time.Second // if a run takes about a second
-)
-
 // A portion is a fraction of what a job may spend.
 type portion float64
 

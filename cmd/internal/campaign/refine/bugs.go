@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -130,7 +131,7 @@ func (r *Refiner) findBug(ctx, limited context.Context, j *triage.Suspect) (to *
 		}
 		spare, stop := r.share.spare(limited, r.runner)
 		defer stop()
-		switch a, err = cause.Ascribe(ascribing, spare, r.harness(), ways, run.Parsed, run.Key); {
+		switch a, err = engines.FailureOf(r.harness(), run.Parsed).Ascribe(ascribing, spare, ways, run.Key); {
 		case a.Cause != nil:
 			return of[a.Cause], true, nil
 		case a.Rest == nil:
@@ -212,7 +213,7 @@ func (r *Refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	case c == nil:
 		return nil, false, nil
 	}
-	if same := ordered.Find(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); same != nil {
+	if same := ordered.Find(r.bugs, func(b *bug) bool { return b.own.IsSame(c) }); same != nil {
 		return same, true, r.learn(limited, same, f, c)
 	}
 	lacksTime := f.Unfinished && w.reaches == nil && len(r.Known.Causes(f.Key)) > 0

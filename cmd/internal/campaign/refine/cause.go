@@ -7,8 +7,9 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -28,12 +29,12 @@ func (r *Refiner) study(bounded, limited context.Context, f refinement) (*cause.
 		return nil, nil
 	}
 	defer stateCause(f.Failure, r.Description)
-	of := cause.Of
+	effort := cause.Thoroughly
 	if !r.Apart { // no verdict depends on it, and the report waits
-		of = cause.Briefly
+		effort = cause.Briefly
 	}
 	f.lab.SetBudget(bounded)
-	c, err := of(f.lab, s.Clone(), f.Key)
+	c, err := engines.For(s).Of(f.lab, s.Clone(), f.Key, effort)
 	if err == nil || errors.Is(err, context.Canceled) {
 		f.Cause, err = describe(c), limited.Err()
 	}
@@ -78,8 +79,8 @@ func (r *Refiner) studyPostponed(limited context.Context, key string) error {
 
 // stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
 func stateCause(f *folder.Failure, d *wire.Description) {
-	if f.Cause != nil && engine.Of(d).Servers {
-		f.EditScenario(d, func(s *scenario.Scenario) { s.Cause = f.Cause.Text })
+	if f.Cause != nil {
+		f.EditScenario(d, func(s *scenario.Scenario) { engines.For(s).State(s, f.Cause.Text) })
 	}
 }
 
@@ -95,11 +96,7 @@ func describe(c *cause.Cause) *folder.Cause {
 	for i := range c.Settings {
 		d.Settings = append(d.Settings, c.Settings[i:i+1].String())
 	}
-	traits := c.Traits
-	if !engine.OfScenario(c.Scenario).Servers { // they have one for each edge
-		traits = trait.OnePerFunction(traits)
-	}
-	for _, t := range traits {
+	for _, t := range c.MainTraits() {
 		d.Traits = append(d.Traits, traitText(t.Sighting))
 	}
 	return d
@@ -115,10 +112,10 @@ func traitText(t trait.Sighting) string {
 // diagnose makes the experiments on the scenario of a failure.
 func (r *Refiner) diagnose(ctx context.Context, f refinement) (err error) {
 	s := f.Parsed
-	if s == nil || !engine.OfScenario(s).Servers { // the report of nodes has their diagram, and leaves the experiments to ijongo explain
+	if s == nil || !r.Engine.Style().Shows(engine.Cause) {
 		return nil
 	}
 	f.lab.SetBudget(ctx)
-	f.Diagnosis, err = experiment.Diagnose(f.lab, s.Clone(), experiment.CausesOnly)
+	f.Diagnosis, err = engines.For(s).Diagnose(f.lab, s.Clone(), experiment.CausesOnly)
 	return err
 }

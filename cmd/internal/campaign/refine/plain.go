@@ -8,8 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -80,7 +80,7 @@ func (r *Refiner) mayDependOnClock(ctx context.Context, f *folder.Failure) (bool
 	if !r.Description.Draws || f.Ending == wire.Hang { // each run of a hang would cost the timeout
 		return false, nil
 	}
-	if s := f.Parsed; s != nil && !engine.OfScenario(s).Servers {
+	if s := f.Parsed; s != nil && engines.OfScenario(s).RunsInWorker() {
 		return r.nodesUseClock(ctx, s)
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)

@@ -61,10 +61,7 @@ func New(t *triage.Triage, c Config) *Refiner {
 	paced.SetPace(r.pace)
 	r.runner = process.NewRunner(paced, 2*t.Timeout)
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
-	r.budget = &budget{runner: r.runner, most: c.Shrink, least: leastWork}
-	if t.Kind.Costly {
-		r.budget.least = leastCostlyWork
-	}
+	r.budget = &budget{runner: r.runner, most: c.Shrink, least: t.Engine.Budget().LeastWork}
 	for _, k := range t.Known {
 		if k.Cause != nil {
 			r.bugs = append(r.bugs, &bug{known: k, own: k.Cause})

@@ -11,6 +11,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -18,7 +20,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -26,7 +27,7 @@ import (
 // scenario, the repetition stops with the shrinking: an unfinished scenario may be long, and ijongo test judges it
 // anyway.
 func (r *Refiner) optional(ctx, limited context.Context) context.Context {
-	if r.Kind.Scenarios {
+	if r.Engine.HasScenarios() {
 		return limited
 	}
 	return ctx
@@ -80,6 +81,9 @@ func (r *Refiner) first(ctx, limited context.Context, f *folder.Failure) error {
 	return err
 }
 
+// About so many runs measure the rate of a shrunk input, and shrink bytes.
+const rateRuns, byteRuns = 100, 1000
+
 // refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause. All
 // work that takes many runs shares the budget, and stops with limited. The few other runs stop with ctx.
 // The result is nil unless the study of what the failure needs has ended.
@@ -102,8 +106,8 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.Shrunk},
-		{ctx, r.dropUntaken, !r.Kind.Servers},
-		{r.optional(ctx, limited), r.rateShrunk, r.Kind.Costly},
+		{ctx, r.dropUntaken, false},
+		{r.optional(ctx, limited), r.rateShrunk, !r.Engine.Budget().Affords(rateRuns)},
 		{ctx, r.verify, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},
@@ -136,19 +140,15 @@ func (r *Refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 // forShrinking returns the portion of the budget that is for shrinking. The rest is for the cause. A report of nodes can
 // do without that, so it comes last if time is short.
 func (r *Refiner) forShrinking(f *folder.Failure) portion {
-	if r.HasCause(f) && (r.Kind.Servers || !r.budget.isContested()) {
+	if r.HasCause(f) && (r.Engine.Style().Shows(engine.Cause) || !r.budget.isContested()) {
 		return whole - forCause
 	}
 	return whole
 }
 
-// savePeriod is the least time between two records of a byte input that gets smaller, which
-// it may do thousands of times a second.
-const savePeriod = time.Second
-
 // shrink shrinks the input of a failure. Each better result is recorded as unfinished.
 func (r *Refiner) shrink(ctx context.Context, f refinement) error {
-	if !f.Shrinks() || r.Kind.Costly && !f.Steps {
+	if !f.Shrinks() || !f.Steps && !r.Engine.Budget().Affords(byteRuns) {
 		return nil
 	}
 	set := func(f *folder.Failure, s shrink.Result) {
@@ -166,7 +166,7 @@ func (r *Refiner) shrink(ctx context.Context, f refinement) error {
 		},
 		Status: r.setStatus,
 		Better: func(s shrink.Result) {
-			if unsaved == nil && (r.Kind.Costly || time.Since(saved) >= savePeriod) {
+			if unsaved == nil && time.Since(saved) >= r.Engine.Budget().SavePeriod {
 				better := f.Clone()
 				set(better, s)
 				better.Unfinished, saved = true, time.Now()
@@ -180,18 +180,16 @@ func (r *Refiner) shrink(ctx context.Context, f refinement) error {
 
 // dropUntaken takes the triggers that have not come out of a scenario that is not shrunk, if it fails without them.
 func (r *Refiner) dropUntaken(ctx context.Context, f refinement) error {
-	s := f.ParsedInput().Scenario
-	if s == nil || !f.Shrinks() || !rules.Drawn(s) || len(s.States()) == 0 {
+	in := f.ParsedInput()
+	if in.Scenario == nil || !f.Shrinks() {
 		return nil
 	}
-	o, err := r.runner.Run(ctx, f.Input, false)
-	if err != nil || o.Played == nil {
+	s, err := engines.For(in.Scenario).WithoutUntaken(ctx, r.runner, in)
+	if s == nil {
 		return err
 	}
-	if s = repro.WithoutUntaken(s, o.Played); s == nil {
-		return nil
-	}
-	if o, err = r.runner.Run(ctx, s.Format(), false); err == nil && o.FailsWith(f.Key) {
+	o, err := r.runner.Run(ctx, s.Format(), false)
+	if err == nil && o.FailsWith(f.Key) {
 		r.Folder.Info.Stamp(s, r.Target.Dir, o)
 		f.SetInput(repro.InputOf(s), r.Description)
 	}
@@ -209,7 +207,7 @@ func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
 	if f.reaches == nil {
 		return true, nil
 	}
-	return cause.Reaches(f.lab, s, *f.reaches)
+	return engines.For(s).Reaches(f.lab, s, *f.reaches)
 }
 
 // rateShrunk gives a failure the rate of its shrunk input. If that input never fails in a new process, the
@@ -275,7 +273,7 @@ func (r *Refiner) measure(ctx context.Context, f refinement) error {
 		return nil
 	}
 	var err error
-	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Ending, r.Kind.Others)
+	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Ending, r.Engine.Budget().Similar)
 	return err
 }
 

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -37,7 +38,7 @@ const mostMissed = 100
 // Of sums up a profile of the target, except for its goals and what each annotation has seen.
 func Of(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Summary {
 	t := new(Summary)
-	inProcess := !engine.Of(d).Servers
+	inProcess := engines.Of(d).RunsInWorker()
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true
@@ -89,7 +90,7 @@ func Of(p *cover.Profile, d *wire.Description, dependencies []string, source fun
 // AddAnnotations adds what each annotation has seen in a search of bytes or nodes. If the user has named a goal, it
 // adds only the annotations of that, and the checks.
 func (t *Summary) AddAnnotations(p *cover.Profile, d *wire.Description, goal string) {
-	if engine.Of(d).Servers {
+	if !engines.Of(d).Style().Shows(engine.Readings) {
 		return
 	}
 	isShown := func(own string) bool { return goal == "" || isAdded(goal) || own == goal }

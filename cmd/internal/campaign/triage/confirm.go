@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -77,19 +77,11 @@ type confirmation struct {
 	cpu   time.Duration // that the runs have taken
 }
 
-// The CPU time that a confirmation may take. Its first run is always made.
-const (
-	confirmCPU       = 3 * time.Second
-	confirmCostlyCPU = 8 * time.Second // of a cluster, unless its usual runs allow more
-)
-
 // tooDear reports whether another run would take a confirmation past its limit of CPU time. Scheduling steps do not
-// show every cost, as of a server that fills its memory.
+// show every cost, as of a server that fills its memory. The first run is always made.
 func (t *Triage) tooDear(c *confirmation) bool {
-	limit := confirmCPU
-	if t.Kind.Costly {
-		limit = max(confirmCostlyCPU, wire.DefaultCostLimit*t.Target.Meter().UsualRun())
-	}
+	b := t.Engine.Budget()
+	limit := max(b.Confirm, time.Duration(b.ConfirmRuns)*t.Target.Meter().UsualRun())
 	return c.cpu+c.cpu/time.Duration(c.Runs) > limit
 }
 
@@ -99,7 +91,7 @@ func (t *Triage) repeat(ctx context.Context, r *process.Runner, s Suspect) (conf
 	c, cpu, task := confirmation{Outcome: s.Outcome}, t.Target.Meter(), meter.TaskOf(ctx)
 	r.UpdateMeter()
 	before := cpu.SpentOn(task)
-	input, err := engine.Lasting(ctx, r.Harness(t.Description), s.Parsed) // what is saved has to fail
+	input, err := engines.Lasting(ctx, r.Harness(t.Description), s.Parsed) // what is saved has to fail
 	if err != nil {
 		return c, err
 	}
@@ -114,7 +106,7 @@ func (t *Triage) repeat(ctx context.Context, r *process.Runner, s Suspect) (conf
 		c.cpu = cpu.SpentOn(task) - before
 		if o.Ending != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
-			if t.Kind.Costly && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
+			if !t.Engine.RunsInWorker() && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
 			}
 			c.Outcome = o

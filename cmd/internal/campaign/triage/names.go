@@ -13,8 +13,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/textfile"
@@ -31,13 +32,13 @@ import (
 // keepsEarlier reports whether a failure is named in that way. So is a failure of nodes, because an earlier
 // scenario may be the regression test of another bug, or of other settings.
 func (t *Triage) keepsEarlier(f *folder.Failure) bool {
-	return t.HasCause(f) || t.Kind.Scenarios && !t.Kind.Servers
+	return t.HasCause(f) || t.Engine.HasScenarios() && !t.reportsCause()
 }
 
 // HasCause reports whether a failure is told from others by its cause. The report of nodes has none, so theirs is
 // sought only if there are failures to tell apart.
 func (t *Triage) HasCause(f *folder.Failure) bool {
-	return (t.Kind.Servers || t.Apart) && f.Shrinks() && !repro.Fatal(f.Ending)
+	return (t.reportsCause() || t.Apart) && f.Shrinks() && !repro.Fatal(f.Ending)
 }
 
 // Namesakes returns the earlier failures with the key of f: those of the directory, of
@@ -71,7 +72,7 @@ func (t *Triage) committed(f *folder.Failure) (all []*folder.Failure) {
 	pkgDir, test, _ := judge.Owner(t.Testdata)
 	files, _ := judge.Committed(pkgDir, test) // the campaign has begun by naming the others
 	for _, s := range files {
-		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == engine.Expectation(s.Scenario, f.Key)) {
+		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == engines.For(s.Scenario).Expectation(f.Key)) {
 			text := t.committedText(name)
 			all = append(all, &folder.Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text), Parsed: s.Scenario})
 		}
@@ -180,7 +181,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 		s = s.Clone()
 		s.Expect = old.Key
 		var v *rules.Verdict
-		if v, err = (judge.Judge{Harness: r.Harness(t.Description)}).Decide(ctx, &judge.Scenario{Scenario: s}, t.Kind.Others); err == nil {
+		if v, err = (judge.Judge{Harness: r.Harness(t.Description)}).Decide(ctx, &judge.Scenario{Scenario: s}, t.Engine.Budget().Similar); err == nil {
 			o = v.Outcome
 		}
 	}
@@ -190,7 +191,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 	if known, err := t.Known.Explain(ctx, r, t.Description, o); known || err != nil {
 		return nil, err
 	}
-	f, err := t.Establish(ctx, r, Suspect{Outcome: o, Parsed: engine.Parse(o.Input, t.Description)})
+	f, err := t.Establish(ctx, r, Suspect{Outcome: o, Parsed: engines.Parse(o.Input, t.Description)})
 	if f == nil {
 		return nil, err
 	}
@@ -199,7 +200,7 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	f.Shrunk = old.Steps && (old.Cause != nil || !t.Kind.Servers) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
+	f.Shrunk = old.Steps && (old.Cause != nil || !t.reportsCause()) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.Committed = committed != nil && (old.Dir == "" || !bytes.Equal(committed, old.ScenarioText()))
@@ -253,3 +254,5 @@ func longer(a, b *folder.Failure) bool {
 	}
 	return len(a.Input) > len(b.Input)
 }
+
+func (t *Triage) reportsCause() bool { return t.Engine.Style().Shows(engine.Cause) }

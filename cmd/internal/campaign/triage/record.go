@@ -11,7 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -23,8 +23,8 @@ import (
 
 // NewFailure returns the failure of one run. It changes nothing in t.
 func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
-	if t.Kind.Converts && in.Scenario == nil && o.Played != nil && o.Played.Scenario != "" {
-		in = engine.Parse([]byte(o.Played.Scenario), t.Description)
+	if !t.Engine.KeepsBytes() && in.Scenario == nil && o.Played != nil && o.Played.Scenario != "" {
+		in = engines.Parse([]byte(o.Played.Scenario), t.Description)
 	}
 	f := &folder.Failure{
 		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Check: o.Check, State: o.State, Ending: o.Ending, Text: o.Text, Original: in.Data,
@@ -52,7 +52,7 @@ func annotated(oracle string, d *wire.Description) bool {
 // useScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run. The later
 // stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
 func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.Failure, o wire.Outcome) error {
-	if f.Steps && f.Ending != wire.Hang || !t.Kind.Scenarios {
+	if f.Steps && f.Ending != wire.Hang || !t.Engine.HasScenarios() {
 		return nil
 	}
 	s, read, err := repro.Read(ctx, r, f.Input)
@@ -63,7 +63,7 @@ func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.F
 	t.Folder.Info.Stamp(s, t.Target.Dir, o)
 	f.SetInput(repro.InputOf(s), t.Description)
 	f.Found = f.Size
-	if t.Kind.Converts {
+	if !t.Engine.KeepsBytes() {
 		f.Original = f.Input
 	}
 	return nil
@@ -109,7 +109,7 @@ func (t *Triage) release(s Suspect, ending wire.Ending) error {
 
 // Write saves a failure in the campaign directory, and publishes it in testdata. It replaces the last version of both.
 func (t *Triage) Write(f *folder.Failure) error {
-	if f.Steps && !t.Kind.Servers { // plain go test runs it too
+	if f.Steps && t.Engine.RunsInWorker() { // plain go test runs it too
 		f.EditScenario(t.Description, func(s *scenario.Scenario) { s.NeedsCopy = t.note(f).NeedsCopy })
 	}
 	last := t.Folder.LastVersionOf(f.Name)

@@ -7,7 +7,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -31,7 +32,7 @@ type Config struct {
 type Triage struct {
 	Config
 	Description *wire.Description
-	Kind        engine.Kind
+	Engine      engine.Engine
 	Apart       bool                         // failures of one key are told apart by their causes, or without shrinking by their messages
 	Earlier     map[string][]*folder.Failure // confirmed by earlier campaigns, by key
 	Unconfirmed []*folder.Failure            // left by earlier campaigns
@@ -56,10 +57,10 @@ func New(c Config, d *wire.Description) (*Triage, error) {
 		return nil, err
 	}
 	t := &Triage{
-		Config: c, classOf: class, Unmatched: unmatched, Description: d, Kind: engine.Of(d), Runner: process.NewRunner(c.Target, 2*c.Timeout),
+		Config: c, classOf: class, Unmatched: unmatched, Description: d, Engine: engines.Of(d), Runner: process.NewRunner(c.Target, 2*c.Timeout),
 		Earlier: make(map[string][]*folder.Failure), found: make(map[string]bool),
 	}
-	t.Apart = t.Kind.Causes && c.GoesOn
+	t.Apart = t.Engine.HasScenarios() && c.GoesOn
 	for _, f := range failures {
 		if !f.Unconfirmed {
 			t.Earlier[f.Key] = append(t.Earlier[f.Key], f)
@@ -98,7 +99,7 @@ func (t *Triage) Decide(ctx context.Context, s Suspect) Suspect {
 		s.Failure, s.Others, s.Err = t.record(ctx, s, s.Failure)
 	}
 	t.Runner.Fresh()
-	if t.Kind.Costly && !s.Pending {
+	if b := t.Engine.Budget(); !b.Affords(b.Similar) && !s.Pending { // the summary lists the dearest runs
 		t.Target.Meter().Confirmed(s.Outcome, t.Target.Meter().SpentOn(wire.TaskConfirm)-before)
 	}
 	return s

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -33,6 +34,7 @@ func TestOneRunConfirmsACostlyFailure(t *testing.T) {
 
 // Confirming ends at its limit of CPU time, unless only further runs can show that the suspect is a failure.
 func TestConfirmingHasALimit(t *testing.T) {
+	confirmCPU := engines.Nodes.Budget().Confirm
 	for _, test := range []struct {
 		hits, runs int
 		cpu        time.Duration
@@ -50,7 +52,9 @@ func TestConfirmingHasALimit(t *testing.T) {
 		{2, 2, 6 * time.Second, time.Millisecond, false, true},
 	} {
 		by := new(Triage)
-		by.Kind.Costly = test.usual > 0
+		if by.Engine = engines.Nodes; test.usual > 0 {
+			by.Engine = engines.Cluster
+		}
 		by.Target.SetMeter(meter.New())
 		stated := &wire.Account{Kinds: []wire.Part{{Runs: 1, CPU: test.usual}}}
 		by.Target.Meter().Open(0, wire.TaskSearch).Receive(&wire.Message{Statement: &wire.Statement{Account: stated}})

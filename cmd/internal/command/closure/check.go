@@ -8,18 +8,15 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
-
-// clusterSeeds is how many seeds the scenario of a cluster gets while one of its bins is not hit. A change of the code has
-// much the same effect as another seed, so a single miss says little. Nodes get [engine.Kind.Others].
-const clusterSeeds = 4
 
 // A Result is what has come of the scenarios of a goal.
 type Result struct {
@@ -88,13 +85,9 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{Goal: x.Goal, Scenarios: len(files), Known: known, KnownToSearch: files[0].Build.Known, kind: engine.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
+	c := &checker{Goal: x.Goal, Scenarios: len(files), Known: known, KnownToSearch: files[0].Build.Known, engine: engines.Of(d), runner: runner, bins: binsOf(d), hit: map[string]bool{}}
 	c.follow(runner.Harness(d), x, files)
-	seeds := c.kind.Others
-	if c.kind.Costly {
-		seeds = clusterSeeds
-	}
-	for round := range uint64(seeds) {
+	for round := range uint64(c.engine.Budget().GoalSeeds) {
 		for i, f := range files {
 			if round > 0 && !c.worthAnotherSeed(f, x.Scenarios[i].Bins) {
 				continue
@@ -135,7 +128,7 @@ type checker struct {
 	runner *process.Runner
 	bins   binList
 	hit    map[string]bool
-	kind   engine.Kind
+	engine engine.Engine
 
 	followed []*followed
 }

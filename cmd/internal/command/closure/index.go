@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -151,7 +151,7 @@ func labelsOf(d *wire.Description) map[string]string {
 // whose checks were excused or undecided.
 func (all binList) hitBy(o wire.Outcome) map[string]bool {
 	hit := map[string]bool{}
-	isUnjudged := !engine.OfRun(o).Servers && o.Played != nil && o.Played.Workloads != nil
+	isUnjudged := o.Played != nil && !engines.OfRun(o).Scenarios().IsJudged(o)
 	if o.Ending == wire.OK && o.Touched != nil && !isUnjudged {
 		for _, bin := range o.Touched.Bins {
 			hit[all[bin]] = true

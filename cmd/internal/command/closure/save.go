@@ -15,8 +15,9 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
@@ -58,7 +59,7 @@ func meetsKnown(o wire.Outcome) bool { return o.Touched != nil && o.Touched.Clas
 type saver struct {
 	*target.Target
 	desc   *wire.Description
-	kind   engine.Kind
+	engine engine.Engine
 	runner *process.Runner
 	bins   binList
 
@@ -76,10 +77,10 @@ func Save(ctx context.Context, t *target.Target, r *process.Runner, goal string)
 	if err != nil {
 		return nil, err
 	}
-	if !engine.Of(d).Scenarios {
-		return nil, fmt.Errorf("%s is neither a cluster nor a harness of nodes, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
+	if err := engines.Of(d).Refuse(engine.SaveGoal, t.Name); err != nil {
+		return nil, err
 	}
-	s := &saver{Target: t, desc: d, kind: engine.Of(d), runner: r, bins: binsOf(d), missing: map[string]bool{}}
+	s := &saver{Target: t, desc: d, engine: engines.Of(d), runner: r, bins: binsOf(d), missing: map[string]bool{}}
 	if err := s.want(goal); err != nil {
 		return nil, err
 	}
@@ -247,7 +248,8 @@ func (s *saver) addSaved(ctx context.Context, path string) error {
 
 // mayHitMissing reports whether an entry of the corpus is worth a run.
 func (s *saver) mayHitMissing(parsed *scenario.Scenario) bool {
-	if !s.kind.Costly {
+	const corpusRuns = 1000
+	if s.engine.Budget().Affords(corpusRuns) {
 		return true
 	}
 	if parsed == nil || len(parsed.Steps) == 0 {
@@ -267,12 +269,12 @@ var stageNumber = regexp.MustCompile(`/[0-9]+$`)
 // consider makes a candidate of the input in a file, if its scenario suits. That is nil for bytes.
 func (s *saver) consider(ctx context.Context, path string, suits func(*scenario.Scenario) bool) error {
 	input, err := os.ReadFile(path)
-	parsed := engine.Parse(input, s.desc).Scenario
+	parsed := engines.Parse(input, s.desc).Scenario
 	if err != nil || !suits(parsed) {
 		return wholefile.IgnoreMissing(err)
 	}
 	if parsed == nil {
-		if parsed, _, err = engine.Convert(ctx, s.runner, input); err != nil {
+		if parsed, _, err = engines.Convert(ctx, s.runner, input); err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
 	}
@@ -344,8 +346,8 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 		saved.MeetsKnown = saved.MeetsKnown || meetsKnown(c.outcome)
 		bins := s.onlyIn(c, chosen[:i])
 		stages := s.stagesAmong(bins)
-		if c.Stages = (scenario.Stages{}); len(stages) > 0 && !s.kind.Servers { // the line is only for nodes
-			c.Stages = scenario.Stages(stages[0])
+		if c.Stages = (scenario.Stages{}); len(stages) > 0 {
+			s.engine.Scenarios().MarkStages(c.Scenario, scenario.Stages(stages[0]))
 		}
 		text := scenario.FileText(c.Format())
 		e := entry{File: fileName(text), Bins: bins}

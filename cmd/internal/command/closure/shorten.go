@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -18,14 +18,15 @@ const shrinkTime = time.Minute
 
 // shorten returns a short candidate that passes and hits some bins, as c does.
 func (s *saver) shorten(ctx context.Context, c *candidate, bins []string, limit time.Duration) (*candidate, error) {
-	if s.kind.Costly {
+	const shrinkRuns = 1000
+	if !s.engine.Budget().Affords(shrinkRuns) {
 		return s.bisect(ctx, c, bins)
 	}
 	budget, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	h := s.runner.Harness(s.desc).Touching()
 	l := lab.New(budget, h, func(o wire.Outcome) bool { return s.replaces(o, c, bins) })
-	best, err := engine.FailureOf(h, repro.InputOf(c.Scenario)).Shrink(budget, l, shrink.Goal{})
+	best, err := engines.FailureOf(h, repro.InputOf(c.Scenario)).Shrink(budget, l, shrink.Goal{})
 	if err != nil && (ctx.Err() != nil || !errors.Is(err, context.DeadlineExceeded)) {
 		return nil, err
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/stages"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
@@ -47,7 +47,8 @@ func (c *checker) follow(h repro.Harness, x *index, files []*judge.Scenario) {
 // judge decides about a saved stage after the runs of the scenarios.
 func (c *checker) judge(ctx context.Context, s *followed) error {
 	never := probe.HasNever(s.Bins)
-	if len(c.Failures) == 0 && !c.kind.Costly && (never || !c.hit[s.bin]) {
+	canSearch := c.engine.Budget().Suspicion > 0
+	if len(c.Failures) == 0 && canSearch && (never || !c.hit[s.bin]) {
 		if err := c.search(ctx, s); err != nil {
 			return err
 		}
@@ -57,7 +58,7 @@ func (c *checker) judge(ctx context.Context, s *followed) error {
 		return nil
 	}
 	isTested, err := s.IsTested()
-	c.hit[s.bin] = isTested && (never || !c.kind.Costly)
+	c.hit[s.bin] = isTested && (never || canSearch)
 	c.Suspicions = append(c.Suspicions, Suspicion{s.String(), never, c.hit[s.bin]})
 	return err
 }
@@ -69,7 +70,7 @@ func (c *checker) search(ctx context.Context, s *followed) error {
 		return err
 	}
 	counts := func(o wire.Outcome) bool { return isNew(&o) }
-	found, o, err := s.Search(ctx, s.file.Scenario, stages.SearchRuns(c.kind.Others), counts)
+	found, o, err := s.Search(ctx, s.file.Scenario, c.engine.Budget().Suspicion, counts)
 	if found != nil {
 		c.Failures = append(c.Failures, Failure{Path: s.file.Path, Key: o.Key, Sought: s.Name})
 		c.hit[s.bin] = true // that run has passed it

@@ -8,8 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -43,7 +43,7 @@ func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.
 		goal.Fixed = append(goal.Fixed, setting.Name+"="+setting.Value)
 	}
 	input := repro.InputOf(r.Scenario)
-	smaller, err := engine.FailureOf(in.Harness, input).Shrink(limited, l, goal)
+	smaller, err := engines.FailureOf(in.Harness, input).Shrink(limited, l, goal)
 	isOver := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
 	if err != nil && (!isOver || budget.Err() != nil) {
 		return err

@@ -3,12 +3,13 @@ package explain
 import (
 	"fmt"
 
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // Unit returns what the timeline numbers: a scenario has steps, and a schedule has events.
 func (r *Report) Unit() string {
-	if r.Engine.Servers || r.Scenario != nil {
+	if r.Scenario != nil || r.Engine.Style().Timeline == engine.Lines {
 		return "step"
 	}
 	return "event"
@@ -24,7 +25,7 @@ func (r *Report) Odds() (sentences []string) {
 	for sure > 0 && r.Chances[sure-1] == r.Runs {
 		sure--
 	}
-	if r.Engine.Servers && r.Scenario != nil {
+	if r.reseedsSteps {
 		say("Beside each step: the failure rate of %s in which the later steps have other seeds.", plural.Of(r.Runs, "run"))
 		if sure == 0 {
 			say("They fail whatever the seeds of the steps are.")

@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain/life"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -28,7 +30,7 @@ type Report struct {
 	Check     string      // that it violates, or ""
 	Facts     *wire.Facts // the facts of the failure, or nil
 
-	Engine  engine.Kind
+	Engine  engine.Engine
 	Sources *source.Finder
 
 	Unfinished *Unfinished // nil if all runs were made
@@ -61,6 +63,10 @@ type Report struct {
 	ShrunkFrom int // the steps of a scenario of nodes, if the report is about a shorter one; or 0
 	Spare      int // events of a schedule that can be left out; -1 if that is not known
 
+	// Shortens says that a long scenario is shrunk before it is explained.
+	Shortens bool
+
+	reseedsSteps   bool // the runs of Chances differ in the seeds of the later steps, and not in the steps
 	failsOtherwise bool // without one of its events, the schedule has another failure
 
 	Records  []wire.Record // of a run of a cluster or of nodes
@@ -71,11 +77,13 @@ type Report struct {
 
 // HasLines reports whether the run has the timeline from which [Report.Lines] chooses. That of bytes or nodes is drawn as
 // a whole, and a cluster that hangs has none.
-func (r *Report) HasLines() bool { return r.Engine.Servers && len(r.Records) > 0 }
+func (r *Report) HasLines() bool {
+	return r.Engine.Style().Timeline == engine.Lines && len(r.Records) > 0
+}
 
 // Options bound the work of [Of].
 type Options struct {
-	Runs int // the number of runs for each rate; 0 is [engine.Kind.Others]
+	Runs int // the number of runs for each rate; 0 is [engine.Budget.Similar]
 
 	// Long asks a cluster for the chances of its failure and for a study with other seeds, which take many runs.
 	Long bool
@@ -100,7 +108,7 @@ var ErrPasses = errors.New("the input does not fail")
 func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	budget, stop := withLimit(ctx, opt.Time)
 	defer stop()
-	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, in.Engine.Others), Spare: -1, Engine: in.Engine}
+	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, in.Engine.Budget().Similar), Spare: -1, Engine: in.Engine}
 	l, runner := lab.New(budget, in.Runner, r.isFailure), in.Runner
 	l.Progress, l.Doing = opt.Progress, "looking for a seed that fails"
 	in.Runner = counter{runner, l}
@@ -137,7 +145,7 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 	switch {
 	case in.IsScenario():
 		seen, unseeded = in.Reseed(budget)
-	case in.Draws && !in.Engine.Converts:
+	case in.Draws && in.Engine.KeepsBytes():
 		unseeded = in.Redraw(budget)
 	default: // bytes stand for one run, so their scenario keeps its seed
 		unseeded = in.UseScenario(budget)
@@ -158,38 +166,29 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 
 // tasks returns the work that explains a failing run. Cheap tasks come first, in case the time ends.
 func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Outcome, opt Options, l *lab.Lab) (all []task) {
-	add := func(doing string, do func() error) {
-		all = append(all, task{doing, func() error {
-			l.Doing = doing
-			return do()
-		}})
+	if failing.Ending == wire.Hang { // each other run would take as long as the timeout
+		return nil
 	}
 	continuing := "continuing the run after each " + r.Unit()
-	switch {
-	case failing.Ending == wire.Hang: // each other run would take as long as the timeout
-	case !r.Engine.Causes && in.Record == 0: // the input has no events
-	case !r.Engine.Causes:
-		add(continuing, func() error { return r.measureEvents(budget, in) })
-	case !r.Engine.Servers && r.Scenario != nil && !repro.Fatal(failing.Ending):
-		if !opt.AsWritten {
-			add("shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) })
-		}
-		add("looking for the cause", func() error { return r.findCause(l, failing) })
-		fallthrough
-	case !r.Engine.Servers:
-		if opt.ForPrograms && in.Record > 0 {
-			add(continuing, func() error { return r.measureEvents(budget, in) })
-		}
-	case repro.Fatal(failing.Ending):
-		add(continuing, func() error { return r.measureSteps(l) })
-	default:
-		if failing.Check != wire.ExitCheck { // or else no check has looked at values
-			add("following the values", func() error { return r.follow(budget, in, failing) })
-		}
-		add("looking for the cause", func() error { return r.findCause(l, failing) })
-		if opt.Long {
-			add("measuring the rates with other seeds", func() error { return r.study(l, failing, opt) })
-		}
+	tasks := map[engine.Inquiry]task{
+		engine.ContinueEvents: {continuing, func() error { return r.measureEvents(budget, in) }},
+		engine.ContinueSteps:  {continuing, func() error { return r.measureSteps(l) }},
+		engine.Shorten:        {"shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) }},
+		engine.FollowValues:   {"following the values", func() error { return r.follow(budget, in, failing) }},
+		engine.FindCause:      {"looking for the cause", func() error { return r.findCause(l, failing) }},
+		engine.StudySeeds:     {"measuring the rates with other seeds", func() error { return r.study(l, failing, opt) }},
+	}
+	inquiries := r.Engine.Inquiries(engine.Case{
+		Outcome: failing, HasEvents: in.Record > 0, HasScenario: r.Scenario != nil,
+		AsWritten: opt.AsWritten, ForPrograms: opt.ForPrograms, Long: opt.Long,
+	})
+	r.Shortens = slices.Contains(inquiries, engine.Shorten)
+	for _, inquiry := range inquiries {
+		t := tasks[inquiry]
+		all = append(all, task{t.doing, func() error {
+			l.Doing = t.doing
+			return t.do()
+		}})
 	}
 	return all
 }
@@ -211,12 +210,11 @@ func (c counter) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) 
 
 // findCause adds what experiments say of the failure of a cluster or of nodes.
 func (r *Report) findCause(l *lab.Lab, failing wire.Outcome) (err error) {
-	r.Diagnosis, err = experiment.Diagnose(l, r.Scenario, experiment.WithSuspects)
+	r.Diagnosis, err = engines.For(r.Scenario).Diagnose(l, r.Scenario, experiment.WithSuspects)
 	if err != nil {
 		return err
 	}
 	r.takeSuspects(failing.Played)
-	r.OtherRun = r.OtherRun && r.Engine.Servers // to record what nodes do changes no run
 	if r.Diagnosis.Unfinished {
 		return partlyDone(r.Diagnosis.Untried)
 	}
@@ -228,7 +226,7 @@ func (r *Report) measureSteps(l *lab.Lab) error {
 	l.Doing, r.Events = "continuing the run after each step", len(r.Scenario.Steps)
 	chances := repro.StepChances(l, r.Scenario, r.Runs)
 	if l.Err() == nil && r.Events > 0 {
-		r.Chances = chances
+		r.Chances, r.reseedsSteps = chances, true
 	}
 	return l.Err()
 }

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -89,11 +90,11 @@ func TestSummary(t *testing.T) {
 }
 
 func TestClustersHaveStepsAndBytesEvents(t *testing.T) {
-	for cluster, want := range map[bool]string{
-		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.",
-		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.",
+	for e, want := range map[engine.Engine]string{
+		engines.Cluster: "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.",
+		engines.Bytes:   "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.",
 	} {
-		r := Report{Engine: engine.Kind{Servers: cluster, Causes: cluster}, Chances: []int{1, 5}, Runs: 5, Events: 1}
+		r := Report{Engine: e, Chances: []int{1, 5}, Runs: 5, Events: 1}
 		if got := strings.Join(r.Odds(), "\n"); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want it to end with %q", got, want)
 		}

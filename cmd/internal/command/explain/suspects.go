@@ -16,7 +16,7 @@ func (r *Report) takeSuspects(shown *wire.Played) {
 	const mostMoments = 2
 	d := r.Diagnosis
 	r.Shared, r.Failing, r.Passing = d.Suspects, d.Sample.Failing, d.Sample.Passing
-	r.OtherRun = shown == nil || d.Sample.Hash != shown.Hash
+	r.OtherRun = !d.Sample.IsOwnRun && (shown == nil || d.Sample.Hash != shown.Hash)
 	r.NearRun = r.OtherRun && shown != nil && slices.EqualFunc(d.Sample.Acted, shown.Acted, withinDrift)
 	steps := ordered.Filter(d.Needed, func(i int) bool { return edit.IsFault(r.Scenario.Steps[i]) })
 	if len(steps) == 0 {

@@ -5,10 +5,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Symptom returns how the run has failed.
-func (r *Report) Symptom() symptom.Symptom {
-	return symptom.Of(wire.Outcome{Key: r.Key, Check: r.Check, Text: r.Text, Facts: r.Facts})
+// Outcome returns what the report knows of the end of the failing run.
+func (r *Report) Outcome() wire.Outcome {
+	return wire.Outcome{Key: r.Key, Check: r.Check, Text: r.Text, Facts: r.Facts}
 }
+
+// Symptom returns what has gone wrong.
+func (r *Report) Symptom() symptom.Symptom { return symptom.Of(r.Outcome()) }
+
+// Headline says in one line what has gone wrong.
+func (r *Report) Headline() string { return r.Engine.Headline(r.Outcome()) }
+
+// Message returns the text of the failure.
+func (r *Report) Message() string { return r.Engine.Message(r.Outcome()) }
 
 // FailingSource returns the lines around the innermost call of the failure's first stack.
 func (r *Report) FailingSource() []SourceLine {
@@ -18,22 +27,6 @@ func (r *Report) FailingSource() []SourceLine {
 		}
 	}
 	return nil
-}
-
-// Headline says in one line what has gone wrong.
-func (r *Report) Headline() string {
-	if !r.Engine.Servers {
-		return r.Key
-	}
-	return r.Symptom().Headline()
-}
-
-// Message returns the text of the failure. That of a cluster has short stacks.
-func (r *Report) Message() string {
-	if !r.Engine.Servers {
-		return r.Text
-	}
-	return r.Symptom().Message(symptom.AllCalls)
 }
 
 // Waits returns the sentences on the goroutines that were stuck at the end of the run.

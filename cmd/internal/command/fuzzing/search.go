@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 	"github.com/ijongo/ijongo/runtime/tool/wire"

@@ -12,7 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -21,7 +22,9 @@ import (
 
 // baselineRuns returns the length of the baseline: ten times the runs of a mutant. Above the default it does not
 // grow tenfold, because more runs are mostly asked for to try a single survivor again.
-func (s *Session) baselineRuns() uint64 { return max(10*min(s.Execs, s.defaultExecs()), s.Execs) }
+func (s *Session) baselineRuns() uint64 {
+	return max(10*min(s.Execs, engines.Of(s.desc).Budget().Mutant), s.Execs)
+}
 
 // A baseline is what a search without a mutant has shown.
 type baseline struct {
@@ -74,7 +77,12 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 	defer c.Folder.Close() // it only releases the lock
 	c.Seed, c.Workers, c.Execs = s.Seed, 1, s.baselineRuns()+uint64(len(s.desc.Seeds))
 	c.Testdata, c.KeepGoing, c.Unminimized, c.ConfirmOnce = "", true, true, true
-	if c.Inputs, c.AtOnce = s.inputs, len(s.inputs) > 0; !engine.Of(s.desc).Servers { // the other engines run them all first
+	c.Inputs, c.AtOnce = s.inputs, len(s.inputs) > 0
+	plan, err := engines.Of(s.desc).Plan(engine.Options{})
+	if err != nil {
+		return nil, err
+	}
+	if plan.RunsCorpus {
 		c.Execs += uint64(len(s.inputs))
 	}
 	c.Reached = func(r *wire.MutantReach) { b.Runs = append(b.Runs, *r) }

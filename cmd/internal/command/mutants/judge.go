@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite/mutant"
@@ -69,24 +69,15 @@ func (s *Session) runner(mutant int) *process.Runner {
 	return process.NewRunner(target, s.Config.Timeout)
 }
 
-// plain returns the inputs without a fault: the empty one of a cluster or of nodes, and of another target those
-// that go test runs.
-func (s *Session) plain() [][]byte {
-	if engine.Of(s.desc).Scenarios {
-		return [][]byte{nil}
-	}
-	return s.desc.Seeds
-}
-
 // replay tries the mutant without a fault, and then with some runs of the baseline.
 func (t *trial) replay(ctx context.Context, runs []reach) error {
-	inputs := slices.Clone(t.plain())
+	inputs := slices.Clone(engines.Of(t.desc).Calm(t.desc))
 	for _, r := range runs {
 		if len(r.Input) > 0 {
 			inputs = append(inputs, t.impatient(r.Input).Data)
 		}
 	}
-	return t.tryEach(ctx, inputs, len(t.plain()))
+	return t.tryEach(ctx, inputs, len(engines.Of(t.desc).Calm(t.desc)))
 }
 
 // tryEach tries inputs until the verdict is settled. The first plain inputs have no fault.
@@ -106,7 +97,7 @@ const triggerTimeout = 5 * time.Second
 // impatient returns the input with that timeout, if it is a scenario. A mutant changes the course of a run, so
 // a trigger often does not come, and the default would make such runs the dearest.
 func (t *trial) impatient(input []byte) repro.Input {
-	in := engine.Parse(input, t.desc)
+	in := engines.Parse(input, t.desc)
 	if in.Scenario == nil || !in.Scenario.Watch { // a person may have written it
 		return in
 	}
@@ -121,7 +112,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	if err != nil || !failed || t.base.fails(&o) && !plain {
 		return err
 	}
-	lasting, err := engine.Lasting(ctx, repro.Harness{Runner: t.off, Description: t.desc}, engine.Parse(input, t.desc))
+	lasting, err := engines.Lasting(ctx, repro.Harness{Runner: t.off, Description: t.desc}, engines.Parse(input, t.desc))
 	if err != nil {
 		return err
 	}
@@ -134,7 +125,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		t.Fate = Invalid
 		return nil
 	}
-	if engine.Of(t.desc).Converts {
+	if !engines.Of(t.desc).KeepsBytes() {
 		t.Scenario = string(input)
 	} else if s := lasting.Scenario; s != nil {
 		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
@@ -206,9 +197,7 @@ func (t *trial) aim(ctx context.Context, runs []reach) error {
 	for _, r := range runs {
 		c.Inputs = append(c.Inputs, t.upToMutant(r))
 	}
-	if engine.Of(t.desc).Servers {
-		c.Goal = probe.MutantGoal
-	}
+	c.Goal = cmp.Or(engines.Of(t.desc).MutantGoal(), c.Goal)
 	var failure *wire.Outcome
 	c.Received = func(m wire.Message) {
 		if since := m.Spent.Since; since != nil && since.Reached[probe.MutantState] > 0 {
@@ -232,7 +221,7 @@ func (t *trial) aim(ctx context.Context, runs []reach) error {
 // upToMutant returns the input of a run, and of a cluster's run the scenario that ends where it first reaches
 // the mutant. Until then the mutant has changed nothing, so that scenario gets there with the mutant too.
 func (t *trial) upToMutant(r reach) []byte {
-	if !engine.Of(t.desc).Servers {
+	if engines.Of(t.desc).MutantGoal() == "" {
 		return r.Input
 	}
 	// The last trigger does not come either if only the final checks reach the mutant.

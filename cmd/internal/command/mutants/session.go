@@ -17,11 +17,10 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -42,12 +41,6 @@ type Options struct {
 
 	Progress func(text string)
 }
-
-// The default of Options.Execs.
-const (
-	ClusterExecs = 12
-	OtherExecs   = 3000
-)
 
 // A Session judges the mutants of one target.
 type Session struct {
@@ -79,7 +72,7 @@ func Run(ctx context.Context, c *fuzzing.Campaign, o Options) (*Report, error) {
 	if err := s.prepare(ctx); err != nil {
 		return nil, err
 	}
-	report.Execs, report.Cluster = s.Execs, engine.Of(s.desc).Servers
+	report.Execs, report.Cluster = s.Execs, s.desc.IsCluster()
 	working := ctx
 	if s.Time > 0 {
 		var cancel context.CancelFunc
@@ -154,14 +147,14 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 	if s.selects, err = s.Config.Which.Selects(); err != nil {
 		return err
 	}
-	s.Execs = cmp.Or(s.Execs, s.defaultExecs())
+	s.Execs = cmp.Or(s.Execs, engines.Of(s.desc).Budget().Mutant)
 	if err := s.readRegressions(); err != nil {
 		return err
 	}
 	if s.inputs, err = readCorpus(s.Corpus); err != nil {
 		return fmt.Errorf("-corpus: %w", err)
 	}
-	if err := s.learnMasks(ctx); err != nil {
+	if err := s.warmUp(ctx); err != nil {
 		return err
 	}
 	key, err := s.key()
@@ -174,7 +167,7 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 // readRegressions reads the harness's scenarios in testdata, except those that would test another variant of
 // the system than is being scored.
 func (s *Session) readRegressions() error {
-	if !engine.Of(s.desc).Scenarios || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
+	if !engines.Of(s.desc).HasScenarios() || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
 		return nil
 	}
 	all, unread := judge.Committed(s.Target.Package.Dir, s.Target.Name)
@@ -186,27 +179,16 @@ func (s *Session) readRegressions() error {
 	return errors.Join(unread...)
 }
 
-// learnMasks lets a cluster write its masks, which it does in its first run with views. They are in testdata,
-// so writing them later would change the key of the verdicts.
-func (s *Session) learnMasks(ctx context.Context) error {
-	if !engine.Of(s.desc).Servers {
-		return nil
-	}
+// warmUp lets the harness write its files to testdata. Writing them later would change the key of the verdicts.
+func (s *Session) warmUp(ctx context.Context) error {
 	r := s.runner(0)
 	defer r.Fresh()
-	for _, input := range append([][]byte{new(scenario.Scenario).Format()}, s.regressions...) {
+	for _, input := range engines.Of(s.desc).WarmUp(s.regressions) {
 		if _, err := r.Run(ctx, input, false); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-func (s *Session) defaultExecs() uint64 {
-	if engine.Of(s.desc).Costly {
-		return ClusterExecs
-	}
-	return OtherExecs
 }
 
 // work judges the mutants of this shard that have no verdict.

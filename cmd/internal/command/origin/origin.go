@@ -13,10 +13,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -158,7 +157,7 @@ func (t Trial) on(ctx context.Context, c campaign.Config) (Origin, error) {
 		return unknown("the harness of the base has no such check"), nil
 	}
 	const leastSearch = 5 // times the least runs of a regression test
-	c.Execs = max(2*t.Runs, uint64(leastSearch*engine.ReplayRule.Runs(lab.Rate{}, d)))
+	c.Execs = max(2*t.Runs, uint64(leastSearch*engines.ReplayRule.Runs(lab.Rate{}, d)))
 	r, err := campaign.RunInTemp(ctx, c)
 	if err != nil {
 		return Origin{}, err
@@ -184,24 +183,21 @@ func (t Trial) replay(ctx context.Context, c campaign.Config, d *wire.Descriptio
 	f, j := t.Failure, judge.Judge{Harness: r.Harness(d), Code: &judge.Code{Checks: c.Target.Checks.Checks}}
 	j.IsKnown = func(ctx context.Context, o wire.Outcome) (bool, error) { return c.IsKnown(ctx, r, d, o) }
 	decide := func(stored judge.Failure) (*rules.Verdict, error) {
-		return j.Decide(ctx, stored, stored.Runs(engine.ReplayRule, d))
+		return j.Decide(ctx, stored, stored.Runs(engines.ReplayRule, d))
 	}
 	if f.Parsed == nil {
 		return decide(judge.Input{Input: f.ParsedInput(), Key: f.Key, Rate: f.Near})
 	}
 	v, err := decide(&judge.Scenario{Scenario: f.Parsed})
-	if err != nil || v.Result == rules.Fails || engine.Of(d).Servers {
+	if err != nil || v.Result == rules.Fails {
 		return v, err
 	}
 	own := process.NewRunner(t.Config.Target, 2*c.Timeout)
 	defer own.Fresh()
-	o, err := own.Run(ctx, f.Input, false)
-	if err != nil || o.Played == nil {
+	isInChange := func(t *scenario.Trigger) bool { return revision.NamedPlace(t.Name) != "" }
+	timed, err := engines.For(f.Parsed).AtTimes(ctx, own, f.ParsedInput(), isInChange)
+	if timed == nil {
 		return v, err
-	}
-	timed := repro.AtTimes(f.Parsed, o.Played, func(t *scenario.Trigger) bool { return revision.NamedPlace(t.Name) != "" })
-	if timed == f.Parsed {
-		return v, nil
 	}
 	other, err := decide(&judge.Scenario{Scenario: timed})
 	if err != nil || other.Result == rules.Fails {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
@@ -26,7 +26,7 @@ type Bisection struct {
 	Module string
 	Among  annot.VersionRange
 	Runs   int                  // how many similar inputs, and how many random ones, a release has to pass
-	ByRule bool                 // [engine.BisectRule] says how many, in place of Runs
+	ByRule bool                 // [engines.BisectRule] says how many, in place of Runs
 	Judged func(*Release) error // is called with each release that has been tried
 
 	key string // the key of a byte input's failure with the version in use
@@ -141,7 +141,7 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 	f, n := in.failure(b.key), b.Runs
 	r.Scenario = in.IsScenario()
 	if b.ByRule {
-		n = f.Runs(engine.BisectRule, in.Description)
+		n = f.Runs(engines.BisectRule, in.Description)
 	}
 	code := &judge.Code{Checks: in.runner.Target().Checks.Checks} // a release may well lack the expected message
 	r.Verdict, err = judge.Judge{Harness: in.Harness, Code: code}.Decide(ctx, f, n)

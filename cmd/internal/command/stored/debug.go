@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -58,9 +59,9 @@ func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, 
 
 // debuggable returns an error that says why the run cannot be made with the stop, or nil if it can.
 func (in *Input) debuggable(o wire.Outcome, stop wire.Stop) error {
-	switch {
-	case !in.Engine.Servers:
-		return in.errorf("-debug: %s is no simulated cluster (write: dlv test -- -test.run=%[1]s/NAME)", in.Target.Name)
+	switch err := in.Engine.Refuse(engine.Debug, in.Target.Name); {
+	case err != nil:
+		return in.errorf("-debug: %v", err)
 	case o.Played == nil:
 		return in.errorf("-debug: the run does not end in order: %s", quote.Line(o.Key))
 	case o.Played.Refused != nil && in.Scenario != nil:

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -29,7 +29,7 @@ func (in *Input) failure(key string) judge.Failure {
 	return judge.Input{Input: in.Flat, Key: key, Rate: lab.Rate(in.Recorded.Near)}
 }
 
-// Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [engine.ConfirmRule].
+// Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [engines.ConfirmRule].
 // A byte input passes only if its scenario does not fail as before either, as in Replay. It reports
 // whether the verdict is that of a scenario.
 func (in *Input) Confirm(ctx context.Context, n int) (v *rules.Verdict, ofScenario bool, err error) {
@@ -47,7 +47,7 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *rules.Verdict, ofScenar
 	if !in.IsScenario() && in.Recorded.Key == "" {
 		f = judge.Input{Input: in.Flat, AnyKey: true}
 	}
-	v, err = in.judge(ctx, f, engine.ConfirmRule, n)
+	v, err = in.judge(ctx, f, engines.ConfirmRule, n)
 	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != rules.Fixed {
 		return v, in.IsScenario(), err
 	}
@@ -62,12 +62,12 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *rules.Verdict, ofScenar
 const NoOtherSeeds = -1
 
 // JudgeScenario judges the scenario of the input with at most the given number of other seeds. If seeds is 0,
-// [engine.ReplayRule] decides the number.
+// [engines.ReplayRule] decides the number.
 func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*rules.Verdict, error) {
-	return in.judge(ctx, in.Scenario, engine.ReplayRule, seeds)
+	return in.judge(ctx, in.Scenario, engines.ReplayRule, seeds)
 }
 
-func (in *Input) judge(ctx context.Context, f judge.Failure, rule engine.Rule, n int) (*rules.Verdict, error) {
+func (in *Input) judge(ctx context.Context, f judge.Failure, rule engines.Rule, n int) (*rules.Verdict, error) {
 	if n == 0 && (in.Kind != CampaignScenario || in.InFailure) { // an entry of the corpus stands for one run
 		n = f.Runs(rule, in.Description)
 	}
@@ -103,28 +103,21 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 	return a
 }
 
-var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
-
-var errNotReached = errors.New(`ijongo: no place that the runs reach can stand in for that one: let the harness reach its code again, mark the new place with //ijon:cover NAME and write "when NAME:", or delete the scenario`)
-
-var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values have changed, correct the trigger; if a fix has removed that state, delete the step or the scenario")
-
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *rules.Verdict) error {
-	isUnchecked := v.Pos == in.Scenario.PosOf("expect", in.Scenario.Expect) && !in.Engine.Servers
+	isUnchecked := v.Pos == in.Scenario.PosOf("expect", in.Scenario.Expect)
 	switch lacking := v.LacksValue(); {
 	case lacking != nil:
 		return in.Scenario.Errorf(lacking.Pos, "%s", quote.Line(lacking.Msg))
 	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0 || v.StageIsGone || isUnchecked), v.Result == rules.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result == rules.Inapplicable:
-		advice := errTriggerGone
-		if !in.Engine.Servers {
-			advice = errNodesTriggerGone
-		} else if rules.RecordsFailure(in.Scenario.Scenario) {
-			advice = errNotReached
+		words := engines.For(in.Scenario.Scenario).Words()
+		advice := words.TriggerGone
+		if rules.RecordsFailure(in.Scenario.Scenario) {
+			advice = words.PlaceGone
 		}
-		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), advice)
+		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), errors.New("ijongo: "+advice))
 	case v.Result == rules.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}
@@ -135,7 +128,7 @@ func (in *Input) Inconclusive(v *rules.Verdict) error {
 func (in *Input) IdleSteps(v *rules.Verdict) (errs []error) {
 	const mostListed = 10 // a drawn run has thousands of steps
 	for i, idle := range v.Idle {
-		if !in.Engine.Servers && i == mostListed {
+		if i == mostListed {
 			return append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "from here on, %s had no effect", plural.Of(len(v.Idle)-i, "more step")))
 		}
 		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))
@@ -146,7 +139,7 @@ func (in *Input) IdleSteps(v *rules.Verdict) (errs []error) {
 // Reseed gives the scenario a seed with which it fails as it expects, and fills in the values that it has
 // left out. It returns the outcome of that run.
 func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
-	v, err := in.JudgeScenario(ctx, in.failure(in.Recorded.Key).Runs(engine.ReplayRule, in.Description))
+	v, err := in.JudgeScenario(ctx, in.failure(in.Recorded.Key).Runs(engines.ReplayRule, in.Description))
 	if err != nil {
 		return wire.Outcome{}, err
 	}
@@ -164,7 +157,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		return o, err
 	}
 	if !rules.Expected(s, o) { // its check fails with other words
-		engine.Expect(s, o)
+		engines.Expect(s, o)
 	}
 	repro.Complete(s, o.Played)
 	in.Scenario.Scenario = s
@@ -188,7 +181,7 @@ func (in *Input) Redraw(ctx context.Context) error {
 	o, err := judge.Judge{Harness: in.Harness}.Redraw(ctx, in.Flat, saved.Matches)
 	if o != nil {
 		in.Target.Logf("the input has passed, but its events fail with another seed (ijongo minimize -o FILE saves that run)")
-		in.Flat = engine.Parse(o.Input, in.Description)
+		in.Flat = engines.Parse(o.Input, in.Description)
 	}
 	return err
 }
@@ -199,5 +192,5 @@ func (in *Input) SeedRate(ctx context.Context, seeds int) (lab.Rate, error) {
 	s := in.Scenario.Scenario
 	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return rules.FailsCheck(s, o) })
 	nth := func(i int) lab.Variant { return lab.Variant{Scenario: lab.Verdict.Of(s, i)} }
-	return l.Rate(lab.Series(cmp.Or(seeds, in.Engine.Others), nth)...), l.Err()
+	return l.Rate(lab.Series(cmp.Or(seeds, in.Engine.Budget().Similar), nth)...), l.Err()
 }

@@ -13,8 +13,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -47,7 +48,7 @@ type Input struct {
 	Recorded folder.Failure  // zero if no campaign has recorded its failure
 	Target   *target.Target
 	Binary   *build.Binary
-	Engine   engine.Kind
+	Engine   engine.Engine
 
 	KnownFails bool // the failures of the scenario's line "known" count; see [Options.Judges]
 
@@ -145,7 +146,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source, tags stri
 		in.Target.Scenario = in.Scenario
 	}
 	if in.Kind == CampaignScenario {
-		in.Scenario.Expect = engine.Expectation(in.Scenario.Scenario, f.Key)
+		in.Scenario.Expect = engines.For(in.Scenario.Scenario).Expectation(f.Key)
 	}
 	return in.Target.UseSettings(ctx, f)
 }
@@ -165,30 +166,30 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	if in.Description, err = process.Describe(ctx, t, timeout); err != nil {
 		return err
 	}
-	in.Engine = engine.Of(in.Description)
+	in.Engine = engines.Of(in.Description)
 	data, err := in.decode()
 	if in.Flat.Data = data; in.IsScenario() {
 		in.Flat.Scenario = in.Scenario.Scenario
 	}
 	switch {
-	case err != nil || in.Engine.Scenarios || in.Kind == Bytes:
+	case err != nil || in.Engine.HasScenarios() || in.Kind == Bytes:
 		return err
 	case in.Kind == NoFaults:
 		return fmt.Errorf("%s: %s is no simulated cluster, and has no run without faults (name one of its inputs)", in.Path, t.Name)
 	}
-	wanted := engine.OfScenario(in.Scenario.Scenario)
-	return in.Scenario.Errorf(scenario.Pos{}, "%s is no %s (write a line: test NAME, with a fuzz function that calls %s)", t.Name, wanted.Name, wanted.Call)
+	wanted := engines.For(in.Scenario.Scenario).Words()
+	return in.Scenario.Errorf(scenario.Pos{}, "%s is no %s (write a line: test NAME, with a fuzz function that calls %s)", t.Name, wanted.Harness, wanted.Call)
 }
 
 // Trace runs some input, and returns its outcome with the timeline.
 func (in *Input) Trace(ctx context.Context, input repro.Input) (wire.Outcome, error) {
-	return engine.FailureOf(in.Harness, input).Trace(ctx)
+	return engines.FailureOf(in.Harness, input).Trace(ctx)
 }
 
 // Convert returns the scenario that makes the same run as an input, and the outcome
 // of that run. If it passes, the scenario expects the recorded failure.
 func (in *Input) Convert(ctx context.Context, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	if in.Engine.Servers && in.Scenario == nil && in.Recorded.Key == "" { // no search has recorded the variables
+	if !in.Engine.RunsInWorker() && in.Scenario == nil && in.Recorded.Key == "" { // no search has recorded the variables
 		if err := in.Target.RecordVariables(ctx, nil); err != nil {
 			return nil, wire.Outcome{}, err
 		}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -29,7 +29,7 @@ type Replay struct {
 }
 
 // Replay runs the input n times. A scenario passes only if it also passes with the given number of other
-// seeds; if seeds is 0, [engine.ReplayRule] decides the number. The same holds for a cluster's byte input that
+// seeds; if seeds is 0, [engines.ReplayRule] decides the number. The same holds for a cluster's byte input that
 // was stored because it failed.
 func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Replay, error) {
 	if in.IsScenario() && n == 1 {
@@ -60,7 +60,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		}
 	}
 	_, _, inTestdata := judge.Owner(filepath.Dir(in.Path))
-	if r.Ending == wire.OK && (in.IsScenario() || in.Engine.Servers && (in.InFailure || inTestdata)) {
+	if r.Ending == wire.OK && (in.IsScenario() || !in.Engine.RunsInWorker() && (in.InFailure || inTestdata)) {
 		judged, err := in.replayPassed(ctx, seeds, timeline)
 		if err == nil {
 			judged.Repeated = r.Repeated
@@ -78,7 +78,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 
 // tries returns how many runs of an input have to pass, which is more than one if it was flaky.
 func (in *Input) tries() int {
-	if in.Engine.Costly {
+	if !in.Engine.RunsInWorker() { // it repeats exactly
 		return 1
 	}
 	recorded := lab.Rate{Hits: in.Recorded.Hits, Runs: in.Recorded.Runs}
@@ -116,7 +116,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 	if !timeline && !hasValues || r.Ending == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
-	traced, err := in.Trace(ctx, engine.Parse(r.Input, in.Description))
+	traced, err := in.Trace(ctx, engines.Parse(r.Input, in.Description))
 	if hasValues && traced.Key == r.Key {
 		r.Text, v.Outcome.Text = traced.Text, traced.Text
 	}

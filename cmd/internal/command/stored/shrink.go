@@ -9,8 +9,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
+	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -31,7 +31,7 @@ type Watcher struct {
 
 // UseScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run.
 func (in *Input) UseScenario(ctx context.Context) error {
-	if in.Kind != Bytes || !in.Engine.Scenarios {
+	if in.Kind != Bytes || !in.Engine.HasScenarios() {
 		return nil
 	}
 	s, _, err := in.Convert(ctx, in.Flat.Data)
@@ -70,7 +70,7 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 	if err == nil {
 		err = in.logFlakiness(ctx, smaller, f)
 	}
-	return shrink.Result{Input: engine.Parse(smaller, in.Description)}, in.ended(ctx, all.First, f.Text, err)
+	return shrink.Result{Input: engines.Parse(smaller, in.Description)}, in.ended(ctx, all.First, f.Text, err)
 }
 
 // logFlakiness says how often a shrunk input has a failure, unless it always has.
@@ -100,15 +100,15 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (shrink.Result, 
 	}
 	stamped := func(r shrink.Result) shrink.Result {
 		c := r.Scenario.Clone()
-		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, engine.Expectation(c, o.Key)), "", ""
+		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, engines.For(c).Expectation(o.Key)), "", ""
 		c.Check = rules.CheckOf(o)
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, folder.Version()
 		}
 		return shrink.Result{Input: repro.InputOf(c), Text: r.Text, Passes: r.Passes}
 	}
-	if o.Played != nil && in.Engine.Servers {
-		s.Machines = o.Played.Machines
+	if o.Played != nil {
+		engines.For(s).Stamp(s, o.Played)
 	}
 	same := (&folder.Failure{Key: o.Key, Ending: o.Ending, Text: o.Text, Facts: o.Facts}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
@@ -116,7 +116,7 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (shrink.Result, 
 	if w.Better != nil {
 		goal.Better = func(r shrink.Result) { w.Better(stamped(r)) }
 	}
-	best, err := engine.FailureOf(in.Harness, repro.InputOf(s)).Shrink(ctx, l, goal)
+	best, err := engines.FailureOf(in.Harness, repro.InputOf(s)).Shrink(ctx, l, goal)
 	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
 }
 

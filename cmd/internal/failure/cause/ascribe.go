@@ -2,12 +2,9 @@ package cause
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -30,20 +27,27 @@ type Ascription struct {
 	Leak *Leak
 }
 
-// Ascribe finds which of the causes explains an input that fails with key. [Cause.Detail] must have been
-// called for each cause. It makes further tests of a run that has shown enough, but only until spare ends.
-func Ascribe(ctx, spare context.Context, h repro.Harness, causes []*Cause, input repro.Input, key string) (Ascription, error) {
-	causes = slices.Clone(causes)
-	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
-	rest, err := engine.FailureOf(h, input).Steps(ctx)
-	if rest == nil {
-		return Ascription{}, err
-	}
-	l := lab.New(ctx, h, func(o wire.Outcome) bool { return o.FailsWith(key) })
-	return methodFor(rest).ascribe(ctx, spare, h, l, causes, rest)
+// A Leak is a leaked goroutine that no cause explains, in a run that also leaks those of some cause.
+type Leak struct {
+	Outcome wire.Outcome // of a run that leaks it
+
+	// IsIn reports whether a scenario has the failure of a lab, and leaks the goroutine.
+	IsIn func(*lab.Lab, *scenario.Scenario) bool
 }
 
-// specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
-func (c *Cause) specificity() int {
-	return len(c.Moves) + len(c.Settings) + len(c.waits) + 2*ordered.Count(c.Moves, func(m Move) bool { return m.When != nil })
+// Specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
+func (c *Cause) Specificity() int {
+	return len(c.Moves) + len(c.Settings) + 2*ordered.Count(c.Moves, func(m Move) bool { return m.When != nil })
+}
+
+// Telling returns the sighting that says most to a reader: the earliest line of output, or else the earliest
+// sighting.
+func Telling(code []trait.Sighting) trait.Sighting {
+	silent := func(s trait.Sighting) int {
+		if s.Kind == trait.Log {
+			return 0
+		}
+		return 1
+	}
+	return slices.MinFunc(code, func(a, b trait.Sighting) int { return cmp.Or(silent(a)-silent(b), cmp.Compare(a.At, b.At)) })
 }

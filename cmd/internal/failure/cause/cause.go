@@ -1,13 +1,10 @@
 package cause
 
 import (
-	"context"
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -25,79 +22,49 @@ type Cause struct {
 	Settings scenario.Choices // the settings that it needs
 	NoFault  bool             // the scenario also fails without any fault
 
-	// Traits are the rare traits: what the failing runs do, and most passing runs do not. [Cause.Detail] sets them,
-	// and the runs that they come from.
-	Traits  []trait.Shared
-	failing []*run
-	passing []trait.Run
+	// Traits are the rare traits: what the failing runs do, and most passing runs do not. They are known after
+	// [Evidence.Detail].
+	Traits []trait.Shared
 
-	// The places in the code that the failure needs.
-	loss  *loss  // nil if it needs no lost write, or if that is not known
-	waits []wait // of its leaked or stuck goroutines
-
-	same  func(wire.Outcome) bool // reports whether a run has the failure
-	seeds int                     // the number of runs for each rate
-	usual map[trait.Trait]bool    // the traits of the runs above; nil until [Cause.Accept]
-
-	// Of nodes:
-	lostFile string               // the file whose writes a power cut has to lose, or ""
-	edges    map[trait.Trait]bool // the branches of the code that are no sign of another bug
-	doubted  int                  // counts the runs that needed the moves of this cause, and other steps too
+	Evidence
 }
 
-// A method is how the causes of one engine are found and compared. Those of clusters are in the files cluster*.go, and
-// those of nodes in nodes*.go.
-type method interface {
-	of(l *lab.Lab, s *scenario.Scenario, key string, seedLimit int) (*Cause, error)
-	detail(l *lab.Lab, c *Cause) error
-	same(a, b *Cause) bool
-	takes(l *lab.Lab, c *Cause, s *scenario.Scenario) bool
-	ascribe(ctx, spare context.Context, h repro.Harness, l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error)
+// Evidence is the runs and places by which an engine compares a cause with other failures.
+type Evidence interface {
+	// Detail measures what the other methods and [Finder.Ascribe] need to know.
+	Detail(*lab.Lab) error
+
+	// Accept records that a person has accepted the bug. Ascribing a run to it by mistake would hide another bug, so from
+	// now on that takes more evidence.
+	Accept()
+
+	// Concerns reports whether a failure with a key can have this cause.
+	Concerns(key string) bool
+
+	// IsSame reports whether there is evidence that a later failure of the same harness is this bug.
+	IsSame(later *Cause) bool
+
+	// TakenBy reports whether a scenario that fails does so in this way.
+	TakenBy(*lab.Lab, *scenario.Scenario) bool
+
+	// Foreign returns the code that comes with this failure, and never with that of an accepted cause.
+	Foreign(accepted *Cause) []trait.Sighting
+
+	// Places returns the places in the code that the failure needs, as words that follow those of [Cause.String]. They
+	// are no part of these, because scenarios store a cause, and places change with the code.
+	Places() string
+
+	// MainTraits returns the rare traits that a report lists.
+	MainTraits() []trait.Shared
 }
-
-type (
-	ofClusters struct{}
-	ofNodes    struct{}
-)
-
-func methodFor(s *scenario.Scenario) method {
-	if engine.OfScenario(s).Servers {
-		return ofClusters{}
-	}
-	return ofNodes{}
-}
-
-// Of returns the cause of a scenario that fails with a key. It does not study a cluster's scenario with more than
-// [MostSteps] steps, whose cause is then not [Cause.Known]. With an error, Of returns what is known by then.
-func Of(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
-	return methodFor(s).of(l, s, key, mostSeeds)
-}
-
-// Briefly is like [Of], but does not try further seeds for a rare failure, and so finds its cause less often.
-func Briefly(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
-	return methodFor(s).of(l, s, key, manySeeds)
-}
-
-// Detail measures what [Same] and [Ascribe] need to know of a cause.
-func (c *Cause) Detail(l *lab.Lab) error { return methodFor(c.Scenario).detail(l, c) }
-
-// Same reports whether there is evidence that a failure a and a later failure b are one bug, by the rules in the
-// package's documentation. [Cause.Detail] must have been called for both.
-func Same(a, b *Cause) bool {
-	loseOtherWrites := a.loss != nil && b.loss != nil && !a.loss.isLike(b.loss)
-	return a.Concerns(b.Key) && !loseOtherWrites && methodFor(a.Scenario).same(a, b)
-}
-
-// TakenBy reports whether a scenario that fails does so in the way of c.
-func (c *Cause) TakenBy(l *lab.Lab, s *scenario.Scenario) bool { return methodFor(s).takes(l, c, s) }
 
 // Known reports whether the study has found a move that the failure needs, or that it needs no fault.
 func (c *Cause) Known() bool { return len(c.Moves) > 0 || c.NoFault }
 
-// general reports whether another run can be checked against the moves of c. It cannot if a move works only at certain
+// General reports whether another run can be checked against the moves of c. It cannot if a move works only at certain
 // times, because the times of one run mean nothing in another.
-func (c *Cause) general() bool {
-	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.timed })
+func (c *Cause) General() bool {
+	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.Timed })
 }
 
 // Better reports whether the scenario of c should replace that of another cause of the same bug.
@@ -105,7 +72,7 @@ func (c *Cause) Better(than *Cause) bool {
 	const affordableSteps = 2 // that a clearly higher rate is worth
 	steps, before := len(c.Scenario.Steps), len(than.Scenario.Steps)
 
-	tellsLess := than.Known() && !c.Known() || than.general() && !c.general()
+	tellsLess := than.Known() && !c.Known() || than.General() && !c.General()
 	tellsMore := c.Known() && !than.Known() && steps <= before
 	failsMoreOften := lab.ClearlyBelow(than.Rate, c.Rate) && steps <= before+affordableSteps
 	isHalfAsLong := steps < before && 2*steps <= before
@@ -115,7 +82,7 @@ func (c *Cause) Better(than *Cause) bool {
 
 // The words of a cause. Scenarios store them, and needsIn reads them.
 const (
-	thenWords  = ", then "
+	ThenWords  = ", then "
 	atTimes    = " at certain times"
 	noFault    = "no fault"
 	andNoFault = ", and " + noFault
@@ -125,7 +92,7 @@ const (
 // String returns what the failure needs, in words.
 func (c *Cause) String() string {
 	moves := ordered.Map(c.Moves, Move.String)
-	text := strings.Join(moves, thenWords)
+	text := strings.Join(moves, ThenWords)
 	switch {
 	case !c.Known():
 		text = "not known"
@@ -136,28 +103,6 @@ func (c *Cause) String() string {
 	}
 	if len(c.Settings) > 0 {
 		text += withWords + c.Settings.String()
-	}
-	return text
-}
-
-// Places returns the places in the system under test that a failure of nodes needs, as words that follow those of
-// [Cause.String]. They are no part of these, because scenarios store a cause, and places change with the code.
-func (c *Cause) Places() string {
-	if engine.OfScenario(c.Scenario).Servers { // their diagnosis has the places
-		return ""
-	}
-	var text string
-	if c.loss != nil && c.loss.place.isInSystem() {
-		text = "; the lost write is made in " + c.loss.place.String()
-	}
-	var waits []string
-	for _, w := range c.waits {
-		if w.place.isInSystem() {
-			waits = ordered.Add(waits, w.place.String())
-		}
-	}
-	if len(waits) > 0 {
-		text += "; goroutines wait in " + strings.Join(waits, " and in ")
 	}
 	return text
 }
@@ -174,10 +119,16 @@ func CheckOf(key string) string {
 	return strings.TrimSuffix(key, awaySuffix)
 }
 
-// Concerns reports whether a failure with a key can have the cause c.
-func (c *Cause) Concerns(key string) bool {
-	if engine.OfScenario(c.Scenario).Servers { // the user may have named a check like one of nodes
-		return hasSameState(key, c.Key)
-	}
-	return CheckOf(key) == CheckOf(c.Key)
+// Faults returns the moves of c without its operations.
+func (c *Cause) Faults() []Move {
+	return ordered.Filter(c.Moves, func(m Move) bool { return m.Verb != scenario.Do })
+}
+
+func (c *Cause) HasMove(v scenario.Verb) bool {
+	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.Verb == v })
+}
+
+// HasSameState reports whether two keys of one check name the same operation or function.
+func HasSameState(a, b string) bool {
+	return strings.TrimSuffix(a, awaySuffix) == strings.TrimSuffix(b, awaySuffix)
 }

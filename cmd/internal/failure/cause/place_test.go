@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -57,14 +56,14 @@ func TestPlaceOfWrite(t *testing.T) {
 			{"next:1 put:1", ""}, {"next:1 put:1", "next:2 put:1"}, {"next:1 delete:1", ""}, {"next:1 delete:1", "next:2 delete:1"},
 		}, "kv.next (next.go:1)"},
 	} {
-		if got := placeOfWrite(stackOf(c.seen[0].write), writesOf(trailOf(c.seen...))).String(); got != c.want {
+		if got := placeOfWrite(stackOf(c.seen[0].write), WritesOf(trailOf(c.seen...))).String(); got != c.want {
 			t.Errorf("%s: the place is %s, want %s", c.name, got, c.want)
 		}
 	}
 }
 
 func TestSyncAfterACrashDoesNotCount(t *testing.T) {
-	all := writesOf(&wire.Played{Trail: []wire.Point{
+	all := WritesOf(&wire.Played{Trail: []wire.Point{
 		{Kind: "write", Machine: "a", Name: "wal", Number: 1},
 		{Kind: "write", Machine: "b", Name: "wal", Number: 1},
 		{Kind: "write", Machine: "b", Name: "meta", Number: 2},
@@ -74,21 +73,6 @@ func TestSyncAfterACrashDoesNotCount(t *testing.T) {
 	}})
 	if len(all) != 3 || all[0].isSynced() || !all[1].isSynced() || all[2].isSynced() {
 		t.Errorf("only the second of three writes is synced, but they are %+v", all)
-	}
-}
-
-func TestHangsAreToldApartByTheirWaits(t *testing.T) {
-	hang := func(operation, state, positions string) bug {
-		return anyDeed("deadlock", waitsAt+positions, func(d deed) bool { return d.is(scenario.Do) && d.Name == operation && d.within(state, soon) })
-	}
-	h, _ := harness(hang("put", "acked", "db.go:10"), hang("delete", "acked", "db.go:10 db.go:30"), hang("put", "compacts", "db.go:20"))
-	put, del := causeOf(t, h, "at 501ms: do put on a"), causeOf(t, h, "at 501ms: do delete on a")
-	late := causeOf(t, h, "at 561ms: do put on a")
-	if !Same(put, del) || !Same(del, put) {
-		t.Error("two operations that hang at one place are two bugs")
-	}
-	if Same(put, late) || Same(late, put) {
-		t.Error("one operation that hangs at two places is one bug")
 	}
 }
 

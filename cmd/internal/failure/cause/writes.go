@@ -11,24 +11,24 @@ import (
 
 // This file reads the writes of a trail, and tells the place of a write from a helper that many places use.
 
-// A write is a call that changes a disk.
-type write struct {
+// A Write is a call that changes a disk.
+type Write struct {
 	wire.Point
-	stack []wire.Frame
+	Calls []wire.Frame
 	sync  *[]wire.Frame // the stack of the next call for its file if that is a sync, or else nil
 }
 
-func (w write) isSynced() bool { return w.sync != nil }
+func (w Write) isSynced() bool { return w.sync != nil }
 
 // changesName reports whether w changes a directory entry, and so needs the sync of another file than its own.
-func (w write) changesName() bool {
+func (w Write) changesName() bool {
 	return w.OfName || slices.Contains([]string{"create", "rename", "unlink"}, w.Kind)
 }
 
-func writesOf(p *wire.Played) []write { return writesBefore(p, len(p.Trail)) }
+func WritesOf(p *wire.Played) []Write { return WritesBefore(p, len(p.Trail)) }
 
-// writesBefore returns the writes before an index of a trail, in order.
-func writesBefore(p *wire.Played, end int) (all []write) {
+// WritesBefore returns the writes before an index of a trail, in order.
+func WritesBefore(p *wire.Played, end int) (all []Write) {
 	open := map[string][]int{} // for each machine, the indexes of the writes that the next sync may be for
 	for _, point := range p.Trail[:end] {
 		waiting := open[point.Machine]
@@ -47,19 +47,19 @@ func writesBefore(p *wire.Played, end int) (all []write) {
 		default:
 			waiting = slices.DeleteFunc(waiting, func(i int) bool { return all[i].Name == point.Name })
 			waiting = append(waiting, len(all))
-			all = append(all, write{Point: point, stack: p.CallersOf(point)})
+			all = append(all, Write{Point: point, Calls: p.CallersOf(point)})
 		}
 		open[point.Machine] = waiting
 	}
 	return all
 }
 
-func madeAt(p place, all []write) []write {
-	return ordered.Filter(all, func(w write) bool { return p.begins(w.stack) })
+func madeAt(p Place, all []Write) []Write {
+	return ordered.Filter(all, func(w Write) bool { return p.Begins(w.Calls) })
 }
 
-func syncRate(all []write) lab.Rate {
-	return lab.Rate{Hits: ordered.Count(all, write.isSynced), Runs: len(all)}
+func syncRate(all []Write) lab.Rate {
+	return lab.Rate{Hits: ordered.Count(all, Write.isSynced), Runs: len(all)}
 }
 
 func isSeldom(r lab.Rate) bool { return 3*r.Hits <= r.Runs }
@@ -73,8 +73,8 @@ func isUsual(r lab.Rate) bool  { return 2*r.Hits > r.Runs }
 //	func (l *Log) accept() { l.store(record, true) }
 //
 // If no call decides that, all callers of store share one place.
-func placeOfWrite(stack []wire.Frame, seen []write) place {
-	depth := max(len(placeOf(stack)), syncingDepth(stack, madeAt(stack, seen)))
+func placeOfWrite(stack []wire.Frame, seen []Write) Place {
+	depth := max(len(PlaceOf(stack)), syncingDepth(stack, madeAt(stack, seen)))
 	for inner := 1; inner < len(stack); inner++ {
 		if seen = madeAt(stack[:inner], seen); callersDecide(seen, inner) {
 			depth = max(depth, inner+1)
@@ -85,8 +85,8 @@ func placeOfWrite(stack []wire.Frame, seen []write) place {
 
 // syncingDepth returns how many calls of a stack it takes to reach the function that also syncs the writes of that
 // stack. It returns 0 unless they are usually synced.
-func syncingDepth(stack []wire.Frame, own []write) int {
-	i := slices.IndexFunc(own, write.isSynced)
+func syncingDepth(stack []wire.Frame, own []Write) int {
+	i := slices.IndexFunc(own, Write.isSynced)
 	if i < 0 || !isUsual(syncRate(own)) {
 		return 0
 	}
@@ -97,11 +97,11 @@ func syncingDepth(stack []wire.Frame, own []write) int {
 
 // callersDecide reports whether writes that share their inner calls are usually synced for one caller, and seldom for
 // another.
-func callersDecide(all []write, inner int) bool {
-	byCaller := map[string][]write{}
+func callersDecide(all []Write, inner int) bool {
+	byCaller := map[string][]Write{}
 	for _, w := range all {
-		if inner < len(w.stack) {
-			byCaller[w.stack[inner].Pos] = append(byCaller[w.stack[inner].Pos], w)
+		if inner < len(w.Calls) {
+			byCaller[w.Calls[inner].Pos] = append(byCaller[w.Calls[inner].Pos], w)
 		}
 	}
 	var rates []lab.Rate
@@ -114,10 +114,10 @@ func callersDecide(all []write, inner int) bool {
 }
 
 // writesSeveralFiles reports whether the very same calls write files with different roles.
-func writesSeveralFiles(all []write) bool {
+func writesSeveralFiles(all []Write) bool {
 	first := map[string]string{} // the first file of each stack
 	for _, w := range all {
-		key := fmt.Sprint(w.stack)
+		key := fmt.Sprint(w.Calls)
 		if name, ok := first[key]; !ok {
 			first[key] = w.Name
 		} else if !SameFile(name, w.Name) {

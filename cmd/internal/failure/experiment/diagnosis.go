@@ -19,6 +19,8 @@ type Diagnosis struct {
 	Controls []string `json:",omitempty"` // sentences on weaker faults that were tried in place of steps
 	Sample   Sample   `json:"-"`
 
+	NeedsNoFault bool `json:"-"` // the controls say so, and there is no cause to look for
+
 	Needed   []int `json:",omitempty"` // the steps without which the run passes
 	Needless []int `json:",omitempty"` // the steps without which it fails too
 
@@ -96,24 +98,24 @@ func (p Place) Callers() []wire.Frame {
 	return p.Stack[max(0, slices.IndexFunc(p.Stack, func(f wire.Frame) bool { return !wrapper.MatchString(f.Func) })):]
 }
 
-// function returns the first of its Callers.
-func (p Place) function() string {
+// Function returns the first of its Callers.
+func (p Place) Function() string {
 	if len(p.Stack) == 0 {
 		return "the standard library"
 	}
 	return p.Callers()[0].Func
 }
 
-// distinctFunctions names two places. If both are the same statement, such as a storage library's write, it
+// DistinctFunctions names two places. If both are the same statement, such as a storage library's write, it
 // returns the innermost callers that differ.
-func distinctFunctions(a, b Place) (string, string) {
+func DistinctFunctions(a, b Place) (string, string) {
 	x, y := a.Callers(), b.Callers()
 	for i := range min(len(x), len(y)) {
 		if x[i] != y[i] {
 			return x[i].Func, y[i].Func
 		}
 	}
-	return a.function(), b.function()
+	return a.Function(), b.Function()
 }
 
 // A Sample describes the runs that were compared for suspects.
@@ -121,7 +123,8 @@ type Sample struct {
 	Failing, Passing int
 
 	// The first failing run, from which the suspects have their times:
-	Hash    uint64
-	Acted   []time.Duration
-	Moments []trait.Moment
+	IsOwnRun bool // it is the run of the scenario, because recording changes no run; the next two are not set
+	Hash     uint64
+	Acted    []time.Duration
+	Moments  []trait.Moment
 }

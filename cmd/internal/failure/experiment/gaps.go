@@ -18,28 +18,28 @@ type gaps map[int]string
 // harmless are the verbs whose steps inject no fault, so that leaving such a step out is all there is to examine.
 var harmless = []scenario.Verb{scenario.Do, scenario.View, scenario.Heal, scenario.Start, scenario.Release, scenario.Resume, scenario.Deliver}
 
-// add notes why a step is unexamined, unless it needs no examination.
-func (g gaps) add(s *scenario.Scenario, step int, why string) {
+// Add notes why a step is unexamined, unless it needs no examination.
+func (g gaps) Add(s *scenario.Scenario, step int, why string) {
 	if !slices.Contains(harmless, s.Steps[step].Verb) {
 		g[step] = why
 	}
 }
 
 // addUncovered adds the needed steps for whose verb there is no examination.
-func (g gaps) addUncovered(s *scenario.Scenario, needed []int, all []examination) {
+func (g gaps) addUncovered(s *scenario.Scenario, needed []int, covered []scenario.Verb) {
 	for _, i := range needed {
 		verb := s.Steps[i].Verb
-		if !slices.ContainsFunc(all, func(e examination) bool { return slices.Contains(e.verbs, verb) }) {
-			g.add(s, i, fmt.Sprintf("there is no experiment for %v", verb))
+		if !slices.Contains(covered, verb) {
+			g.Add(s, i, fmt.Sprintf("there is no experiment for %v", verb))
 		}
 	}
 }
 
-// addUntested adds the steps before some index that were not even left out, because the scenario is long.
-func (g gaps) addUntested(s *scenario.Scenario, before int) {
+// AddUntested adds the steps before some index that were not even left out, because the scenario is long.
+func (g gaps) AddUntested(s *scenario.Scenario, before int) {
 	for _, i := range edit.Acting(s) {
 		if i < before {
-			g.add(s, i, "the scenario is too long (ijongo minimize shrinks it)")
+			g.Add(s, i, "the scenario is too long (ijongo minimize shrinks it)")
 		}
 	}
 }

@@ -19,7 +19,7 @@ func TestDistinctFunctions(t *testing.T) {
 		{commit("db.go:1", "kv.Append"), commit("db.go:1", "kv.Append"), "db.Commit, db.Commit"},
 		{Place{}, commit("db.go:1", "kv.Append"), "the standard library, db.Commit"},
 	} {
-		if a, b := distinctFunctions(c.a, c.b); a+", "+b != c.want {
+		if a, b := DistinctFunctions(c.a, c.b); a+", "+b != c.want {
 			t.Errorf("got %s, %s; want %s", a, b, c.want)
 		}
 	}

@@ -4,138 +4,99 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
-	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// An inquiry is the state of one call of Diagnose.
-type inquiry struct {
+// An Inquiry is the state of the experiments on one failure. An engine embeds it, and adds its own experiments.
+type Inquiry struct {
 	Diagnosis
 	Scenario *scenario.Scenario // it fails with its own seed
 
-	lab   *lab.Lab
-	base  trail   // the points of the failing run
-	twins []twins // the twins of the confirmed causes
-	gaps  gaps
+	Lab   *lab.Lab
+	luck  Luck
+	Twins []Twins // the twins of the confirmed causes
+	Gaps  gaps
 }
 
-// A variant is the failing run with some change.
-type variant struct {
-	scenario *scenario.Scenario
+// A Variant is the failing run with some change.
+type Variant struct {
+	Scenario *scenario.Scenario
 	wire.Experiment
 }
 
-func (q *inquiry) unchanged() variant { return variant{scenario: q.Scenario} }
+func (q *Inquiry) Unchanged() Variant { return Variant{Scenario: q.Scenario} }
 
-// without returns the run without the actions of some steps.
-func (q *inquiry) without(steps ...int) variant {
-	return variant{scenario: edit.Without(q.Scenario, steps...)}
+// Without returns the run without the actions of some steps.
+func (q *Inquiry) Without(steps ...int) Variant {
+	return Variant{Scenario: edit.Without(q.Scenario, steps...)}
 }
 
-// edited returns the run with a change of one step.
-func (v variant) edited(step int, change func(*scenario.Step)) variant {
-	v.scenario = edit.Steps(v.scenario, change, step)
+// Edited returns the run with a change of one step.
+func (v Variant) Edited(step int, change func(*scenario.Step)) Variant {
+	v.Scenario = edit.Steps(v.Scenario, change, step)
 	return v
 }
 
-// wholeRun stands for a step before the run begins.
-const wholeRun = -1
+// WholeRun stands for a step before the run begins.
+const WholeRun = -1
 
-// salted returns the variant with the nth of some other seeds for all that is random from a step on. The
-// first, of number 0, is the variant itself.
-func (v variant) salted(step, n int) variant {
-	if step == wholeRun || !engine.OfScenario(v.scenario).Salts {
-		v.scenario = edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))
-		return v
-	}
-	v.Step, v.Salt = step, uint64(n)*0x9e3779b97f4a7c15
+// Luck is how an engine tells a cause from chance.
+type Luck interface {
+	// Reseed returns a variant with the nth of some other seeds for what is random from a step on. The first, of number 0,
+	// is the variant itself.
+	Reseed(v Variant, step, n int) Variant
+
+	// Chance returns the rate of a variant with as many seeds as it takes to see whether it is fit to be a twin. The
+	// function rate runs it with the first n other seeds.
+	Chance(rate func(n int) lab.Rate) lab.Rate
+
+	// Refutes reports whether a cause is wrong if so many runs of its passing twins fail in another way.
+	Refutes(otherwise, runs int) bool
+}
+
+// WithSeed returns the variant with the nth seed after its own.
+func (v Variant) WithSeed(n int) Variant {
+	v.Scenario = edit.WithSeed(v.Scenario, v.Scenario.Seed+uint64(n))
 	return v
 }
-
-func (v variant) inLab() lab.Variant {
-	return lab.With(v.scenario, v.Experiment)
-}
-
-// census is like inLab, for a run that records its visits.
-func (v variant) census() lab.Variant {
-	return lab.Variant{Scenario: v.scenario, Experiment: &v.Experiment, Census: true}
-}
-
-// failsOnce reports whether the one run of a variant has the failure.
-func (q *inquiry) failsOnce(v variant) bool { return q.lab.FailsIn(v.inLab()) }
-
-// The runs of a twin. Four failures are significant against as many runs without any, up to mostSalts.
-const (
-	enoughHits = 4
-	mostSalts  = 12
-)
 
 // repeated returns a variant with the first n other seeds from a step on.
-func (v variant) repeated(step, n int) []lab.Variant {
-	return lab.Series(n, func(i int) lab.Variant { return v.salted(step, i+1).inLab() })
+func (q *Inquiry) repeated(v Variant, step, n int) []lab.Variant {
+	return lab.Series(n, func(i int) lab.Variant { return q.luck.Reseed(v, step, i+1).InLab() })
 }
 
-// chance runs a variant with other seeds from a step on until it has failed often enough to be a twin, or
-// until it is unlikely to.
-func (q *inquiry) chance(v variant, step int) lab.Rate {
-	if !engine.OfScenario(v.scenario).Salts { // another seed may elect another node, so more are tried
-		const seeds, mostSeeds = 16, 48
-		if r := q.lab.Rate(v.repeated(step, seeds)...); r.Hits == 0 || r.Hits >= 2*enoughHits {
-			return r
-		}
-		return q.lab.Rate(v.repeated(step, mostSeeds)...)
-	}
-	for n := enoughHits; ; n += 2 {
-		if r := q.lab.Rate(v.repeated(step, n)...); r.Hits >= enoughHits || n == mostSalts || n > enoughHits && r.Hits*mostSalts < n*enoughHits/2 {
-			return r
-		}
-	}
+// Chance returns how often a variant fails with other seeds from a step on.
+func (q *Inquiry) Chance(v Variant, step int) lab.Rate {
+	return q.luck.Chance(func(n int) lab.Rate { return q.Lab.Rate(q.repeated(v, step, n)...) })
 }
 
-// A probe tests variants of one step. It runs each with so many seeds that luck seldom hides the failure.
-type probe struct {
-	*inquiry
-	step, tries int
+func (v Variant) InLab() lab.Variant {
+	return lab.With(v.Scenario, v.Experiment)
 }
 
-// probeOf measures how much the failure depends on luck from a step on. It reports whether that
-// is little enough for a cause to be confirmed.
-func (q *inquiry) probeOf(step int) (p probe, steady bool) {
-	const miss, mostTries = 0.1, 4
-	chance := q.chance(q.unchanged(), step)
-	if chance.Hits < enoughHits {
-		return probe{q, step, 1}, false
-	}
-	return probe{q, step, min(rules.Enough(float64(chance.Hits)/float64(chance.Runs), miss), mostTries)}, true
+// Census is like inLab, for a run that records its visits.
+func (v Variant) Census() lab.Variant {
+	return lab.Variant{Scenario: v.Scenario, Experiment: &v.Experiment, Census: true}
 }
 
-func (p probe) fails(v variant) bool {
-	for n := range p.tries {
-		if p.failsOnce(v.salted(p.step, n)) {
-			return true
-		}
-	}
-	return false
-}
+// FailsOnce reports whether the one run of a variant has the failure.
+func (q *Inquiry) FailsOnce(v Variant) bool { return q.Lab.FailsIn(v.InLab()) }
 
-// isHarmless reports whether a variant has no failure at all. A variant that lacks this failure may have another.
-func (p probe) isHarmless(v variant) bool {
-	return !p.fails(v) && p.lab.One(v.salted(p.step, 0).inLab()).Ending == wire.OK
-}
+// EnoughHits is how often a twin has to fail. That is significant against as many runs without a failure.
+const EnoughHits = 4
 
-// twins are variants that differ in one thing.
-type twins struct {
-	step    int
-	failing variant
-	passing []variant
+// Twins are variants that differ in one thing.
+type Twins struct {
+	Step    int
+	Failing Variant
+	Passing []Variant
 }
 
 // missesLaterFault reports whether a run has waited in vain for the trigger of a fault that follows a step.
-func (q *inquiry) missesLaterFault(o wire.Outcome, step int) bool {
+func (q *Inquiry) missesLaterFault(o wire.Outcome, step int) bool {
 	if o.Played == nil || o.Played.Missed == nil || o.Played.Missed.Step <= step {
 		return false
 	}
@@ -143,21 +104,21 @@ func (q *inquiry) missesLaterFault(o wire.Outcome, step int) bool {
 	return edit.Acts(missed) && missed.Verb != scenario.Do
 }
 
-// confirm runs the twins of a cause with other seeds, and records in the cause what has come of that.
-func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause {
-	q.lab.Doing = "confirming the cause"
-	c.With = q.chance(failing, c.Step)
-	c.Confirmed = c.With.Hits >= enoughHits
+// Confirm runs the twins of a cause with other seeds, and records in the cause what has come of that.
+func (q *Inquiry) Confirm(c *Cause, failing Variant, passing ...Variant) *Cause {
+	q.Lab.Doing = "confirming the cause"
+	c.With = q.Chance(failing, c.Step)
+	c.Confirmed = c.With.Hits >= EnoughHits
 	otherwise := 0
 	for _, v := range passing {
 		if !c.Confirmed {
 			break
 		}
-		runs := v.repeated(c.Step, c.With.Runs)
-		r := q.lab.Rate(runs...)
+		runs := q.repeated(v, c.Step, c.With.Runs)
+		r := q.Lab.Rate(runs...)
 		c.Without = lab.Rate{Hits: c.Without.Hits + r.Hits, Runs: c.Without.Runs + r.Runs}
-		c.Confirmed = r.Hits == 0 && lab.ClearlyBelow(r, c.With) && q.lab.Err() == nil
-		outcomes := q.lab.Run(runs...)
+		c.Confirmed = r.Hits == 0 && lab.ClearlyBelow(r, c.With) && q.Lab.Err() == nil
+		outcomes := q.Lab.Run(runs...)
 		if c.Kind == Delay && !slices.ContainsFunc(outcomes, func(o wire.Outcome) bool { return !q.missesLaterFault(o, c.Step) }) {
 			c.Confirmed = false // the delay only leads to the state at which another fault strikes
 		}
@@ -169,14 +130,14 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 			}
 		}
 	}
-	if !engine.OfScenario(q.Scenario).Salts && 2*otherwise > c.Without.Runs { // most likely the same bug shows in other words
+	if q.luck.Refutes(otherwise, c.Without.Runs) {
 		c.Confirmed = false
 	}
 	if c.Confirmed && otherwise > 0 {
 		c.Change += fmt.Sprintf(" (but %d of those fail in another way, so this may be only a part of the bug)", otherwise)
 	}
 	if c.Confirmed {
-		q.twins = append(q.twins, twins{c.Step, failing, passing})
+		q.Twins = append(q.Twins, Twins{c.Step, failing, passing})
 	}
 	return c
 }

@@ -13,7 +13,7 @@ import (
 
 // An Input is what a harness plays: bytes, or a scenario together with its text.
 //
-// A scenario is parsed where its text enters the program, and travels as an Input from there on. Use engine.Parse for
+// A scenario is parsed where its text enters the program, and travels as an Input from there on. Use engines.Parse for
 // the content of a file or the input of a worker's run, [Reported] for the scenario in a worker's report, and [InputOf]
 // for an edited scenario.
 type Input struct {

@@ -10,13 +10,13 @@ import (
 )
 
 // Bytes and nodes run in the process of a worker, where the same input may fail only in some runs. This file has their
-// tests of a candidate. A cluster always repeats its run, and is tested with other seeds; see cluster_trial.go.
+// tests of a candidate. A cluster always repeats its run, and is tested with other seeds.
 
 // These constants limit the runs of one round of removals.
 const (
-	shrinkRuns      = 20000
+	ShrinkRuns      = 20000
 	shrinkFatalRuns = 1000 // if each failing run ends the process
-	roughRuns       = 300  // for a quick round before the input is varied
+	RoughRuns       = 300  // for a quick round before the input is varied
 )
 
 const (
@@ -27,86 +27,86 @@ const (
 // errFlaky reports that an input has passed after it had failed.
 var errFlaky = errors.New("the input is flaky")
 
-func (l *loop) roundRuns() int {
+func (l *Local) RoundRuns() int {
 	if repro.Fatal(l.Ending) {
 		return shrinkFatalRuns
 	}
-	return shrinkRuns
+	return ShrinkRuns
 }
 
-// steadyOrFlaky makes the steady passes, in which a candidate has to fail in every run. If the failure is flaky, or
+// SteadyOrFlaky makes the steady passes, in which a candidate has to fail in every run. If the failure is flaky, or
 // turns out to be, it makes the flaky passes, in which a candidate has to fail about as often as the original.
-func (l *loop) steadyOrFlaky(steady, flaky func()) error {
-	original := l.best
+func (l *Local) SteadyOrFlaky(steady, flaky func()) error {
+	original := l.Best
 	if !l.Flaky {
-		l.fails = l.failsTwice
-		if steady(); !errors.Is(l.err, errFlaky) {
-			return l.err
+		l.Fails = l.FailsTwice
+		if steady(); !errors.Is(l.Err, errFlaky) {
+			return l.Err
 		}
 		// The long input only gave the bug many chances. Start again.
-		l.err, l.Flaky, l.best = nil, true, original
-		l.publish(original.input(), "")
+		l.Err, l.Flaky, l.Best = nil, true, original
+		l.Publish(original.Input(), "")
 	}
 
 	// The baseline stays fixed, so that small losses do not add up.
 	var baseline lab.Rate
-	for baseline.Runs < baselineRuns && l.err == nil {
-		_, fails := l.play(l.best.data)
+	for baseline.Runs < baselineRuns && l.Err == nil {
+		_, fails := l.Play(l.Best.Data)
 		baseline.Add(fails)
 	}
 	if baseline.Hits > 0 {
-		l.fails = func(input []byte) *wire.Outcome { return l.failsAsOften(input, baseline) }
-		l.run(flaky)
+		l.Fails = func(input []byte) *wire.Outcome { return l.failsAsOften(input, baseline) }
+		l.MakePasses(flaky)
 	}
-	return l.err
+	return l.Err
 }
 
-// play makes one run of an input, and reports whether it has the failure.
-func (l *loop) play(input []byte) (wire.Outcome, bool) { return l.note(l.Run(l.ctx, input, false)) }
+// Play makes one run of an input, and reports whether it has the failure.
+func (l *Local) Play(input []byte) (wire.Outcome, bool) { return l.NoteRun(l.Run(l.Ctx, input, false)) }
 
-// note counts a run that the lab has not made, keeps its error, and reports whether it has the failure.
-func (l *loop) note(o wire.Outcome, err error) (_ wire.Outcome, fails bool) {
-	l.lab.Count()
-	l.err = cmp.Or(l.err, err)
-	return o, err == nil && l.lab.Same(o)
+// NoteRun counts a run that the lab has not made, keeps its error, and reports whether it has the failure.
+func (l *Local) NoteRun(o wire.Outcome, err error) (_ wire.Outcome, fails bool) {
+	l.Lab.Count()
+	l.Err = cmp.Or(l.Err, err)
+	return o, err == nil && l.Lab.Same(o)
 }
 
-// failsTwice returns the second run of an input, or nil if the first has passed.
-func (l *loop) failsTwice(input []byte) *wire.Outcome {
+// FailsTwice returns the second run of an input, or nil if the first has passed.
+func (l *Local) FailsTwice(input []byte) *wire.Outcome {
 	l.left--
-	if _, fails := l.play(input); !fails {
+	if _, fails := l.Play(input); !fails {
 		return nil
 	}
-	return l.failsAgain(input)
+	return l.FailsAgain(input)
 }
 
-// failsAgain returns a further run of an input that has failed. If that passes, it returns nil and sets errFlaky.
-func (l *loop) failsAgain(input []byte) *wire.Outcome {
-	if o, fails := l.play(input); fails {
+// FailsAgain returns a further run of an input that has failed. If that passes, it returns nil and sets errFlaky.
+func (l *Local) FailsAgain(input []byte) *wire.Outcome {
+	if o, fails := l.Play(input); fails {
 		return &o
 	}
-	l.err = cmp.Or(l.err, errFlaky)
+	l.Err = cmp.Or(l.Err, errFlaky)
 	return nil
 }
 
-// checkSteady sets errFlaky unless the best input fails in many further runs.
-func (l *loop) checkSteady() {
-	for n := 0; n < steadyRuns && l.err == nil; n++ {
-		l.failsAgain(l.best.data)
+// CheckSteady sets errFlaky unless the best input fails in many further runs.
+func (l *Local) CheckSteady() {
+	for n := 0; n < steadyRuns && l.Err == nil; n++ {
+		l.FailsAgain(l.Best.Data)
 	}
 }
 
 // failsAsOften returns the last failing run of an input, or nil if the input fails less often than a baseline.
-func (l *loop) failsAsOften(input []byte, baseline lab.Rate) (failed *wire.Outcome) {
+func (l *Local) failsAsOften(input []byte, baseline lab.Rate) (failed *wire.Outcome) {
 	var rate lab.Rate
 	for {
 		l.left--
-		o, fails := l.play(input)
+		o, fails := l.Play(input)
 		if rate.Add(fails); fails {
 			failed = &o
 		}
 		switch keeps, decided := rate.Keeps(baseline); {
-		case l.err != nil, decided && !keeps:
+		case l.Err != nil, decided && !keeps:
 			return nil
 		case decided:
 			return failed

@@ -55,3 +55,7 @@ func (s Status) String() string {
 	}
 	return fmt.Sprintf("%s, run %d: %s", text, s.Runs, s.Doing)
 }
+
+// RateSeeds is how many seeds measure the rate of a result. They differ from the seeds by which the result
+// was chosen.
+const RateSeeds = 20

@@ -6,6 +6,6 @@
 //
 //	when role becomes Leader: after 3ms, kill it
 //
-// Package shrink uses that to replace times by states. A [Cue] lists the places near a step's trigger, to which a
+// Shrinking uses that to replace times by states. A [Cue] lists the places near a step's trigger, to which a
 // replay can move the step after the code has changed.
 package visit

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -41,7 +42,7 @@ func placeOf(r wire.Record) place {
 // NewLog returns the log of a run that has recorded its visits.
 func NewLog(p *wire.Played) *Log {
 	l := &Log{Machines: p.Machines, capped: map[place]time.Duration{}, Acted: map[int]time.Duration{}, injected: map[int][]int{}, idle: map[int]bool{}}
-	l.cuts = powerCuts(p.Records)
+	l.cuts = symptom.PowerCuts(p.Records)
 	for _, idle := range p.Idle {
 		l.idle[idle.Step] = true
 	}

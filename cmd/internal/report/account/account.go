@@ -12,7 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/answer"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -85,13 +86,6 @@ func (s *search) hasMachines() bool { return len(s.account.Machines) > 0 }
 
 // isForGoal reports whether the user has named a goal. The search of changed code has one too, but answers only for blocks.
 func (s *search) isForGoal() bool { return s.Goal != "" && len(answer.Others(s.Answers)) > 0 }
-
-// isCluster reports whether the search is of a cluster, and not of bytes or nodes. A report need not have an account,
-// which lists the machines.
-func (s *search) isCluster() bool {
-	isNodes := engine.OfSearch(s.Steering).Strikes
-	return !isNodes && (s.hasMachines() || s.Steering != nil || len(s.Crosses) > 0)
-}
 
 // say adds a row without a list.
 func (s *search) say(label, text string, ranks ...int) {
@@ -170,11 +164,8 @@ func (s *search) code() {
 	switch {
 	case s.Tested == nil: // the search has not ended
 		return
-	case t.Edges == 0 && !s.isCluster():
-		s.say("code", "not counted: it is in test files, in a module that -instrument does not name, or left out by a flag", 0, 1)
-		return
 	case t.Edges == 0:
-		s.say("code", "not counted: it is in test files, has a @VERSION, or is left out by a flag", 0)
+		s.say("code", "not counted: "+s.style().NotCounted, 0, 1)
 		return
 	}
 	lead := fmt.Sprintf("%d %% ran, %d of %s%s", 100*t.Covered/t.Edges, t.Covered, plural.Of(t.Edges, "edge"), s.withEarlier())
@@ -249,7 +240,7 @@ func (s *search) goals() {
 }
 
 func (s *search) crosses() {
-	if !s.isCluster() && s.Wanted > 0 {
+	if s.style().Shows(engine.BinCount) && s.Wanted > 0 {
 		s.say("bins", fmt.Sprintf("%d of %d covered%s", s.Bins, s.Wanted, s.withEarlier()), 0)
 		return
 	}
@@ -272,7 +263,7 @@ func (s *search) finds() {
 	case edits > 0: // such a search keeps no corpus
 	case s.Growth != nil:
 		s.say("new", s.growth(coverage), 0, 1)
-	case !s.isCluster():
+	case s.style().Shows(engine.KeptInputs):
 		s.say("new", s.keptInputs(), 0)
 	case s.Steering == nil:
 		s.say("new", "not counted, since the search is random", 0)
@@ -314,4 +305,9 @@ func rounded(d time.Duration) time.Duration {
 		return d.Round(100 * time.Millisecond)
 	}
 	return d.Round(time.Second)
+}
+
+// style returns that of the engine of the search. A report need not have an account, which lists the machines.
+func (s *search) style() engine.Style {
+	return engines.OfSummary(s.Steering, s.hasMachines() || len(s.Crosses) > 0).Style()
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -156,10 +157,7 @@ func (s *search) reachFunction() string {
 	if f == nil || f.Edges < leastEdges {
 		return ""
 	}
-	if !s.isCluster() {
-		return fmt.Sprintf("make the harness run %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
-	}
-	return fmt.Sprintf("add an operation or a setting that runs %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
+	return fmt.Sprintf("%s %s (%s), whose %s never ran", s.style().RunMore, nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
 }
 
 // lineOf returns the name of a position's file, and its line.
@@ -188,7 +186,7 @@ func (s *search) finishSweep() string {
 
 func (s *search) searchLonger() string {
 	growing := s.LateFinds > 0
-	if !s.isCluster() {
+	if s.style().Shows(engine.KeptInputs) {
 		growing = s.Growth != nil && s.Growth.Late > 0
 	}
 	return when(growing, "search longer: the last runs were still finding new coverage")

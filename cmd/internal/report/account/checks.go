@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -32,7 +33,7 @@ func (s *search) checks() {
 	}
 	if s.account.Nodes != nil {
 		others = append(others, "panics and hangs")
-	} else if !s.isCluster() {
+	} else if s.style().Shows(engine.OwnChecks) {
 		others = append(others, "the harness's own, which ijongo cannot count", "panics and hangs")
 	}
 	if n := s.tested.Assertions; n > 0 {

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -14,7 +15,7 @@ import (
 // states says at which states a search has injected faults, at which not, and how deep each max got.
 func (s *search) states() {
 	st := s.Steering
-	if edits, _ := s.singleEdits(); st == nil || engine.OfSearch(st).Strikes || edits > 0 {
+	if edits, _ := s.singleEdits(); !engines.OfSearch(st).Style().Shows(engine.States) || edits > 0 {
 		return
 	}
 	n := nameTopics(st.Topics)
@@ -34,16 +35,16 @@ func (s *search) states() {
 
 // strikes is like states for nodes. The rows on annotations have their records, and those that were never reached.
 func (s *search) strikes() {
-	if st := s.Steering; engine.OfSearch(st).Strikes && !st.IgnoresStates() {
+	if st := s.Steering; engines.OfSearch(st).Style().Shows(engine.Injections) && !st.IgnoresStates() {
 		n := nameTopics(st.Topics)
 		s.list(row{Label: "states", Lead: Injections(st) + ": ", Items: n.injected}, 0, 3, 8)
-		s.list(row{Label: "states", Lead: "visited, but no strike there yet: ", Items: n.waiting}, 3)
+		s.list(row{Label: "states", Lead: "visited, but no injection there yet: ", Items: n.waiting}, 3)
 	}
 }
 
 // Injections says how many faults were injected at how many states.
 func Injections(s *wire.Steering) string {
-	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, s.Strike()), s.Struck, plural.Of(s.States, "state"))
+	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, engines.OfSearch(s).Scenarios().Words().Injection), s.Struck, plural.Of(s.States, "state"))
 }
 
 // topicNames has the items of each row on states.

@@ -52,7 +52,7 @@ func (r sections) shortCause(d *doc.Document) { r.causeWith(d, 0) }
 const manySteps = 12
 
 func (r sections) causeWith(d *doc.Document, callers int) {
-	if !r.Engine.Causes {
+	if !r.Engine.HasScenarios() {
 		return
 	}
 	d.Heading(2, "Cause")
@@ -62,10 +62,10 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	}
 	causes := Causes(r.Diagnosis, r.Sources, callers)
 	switch {
-	case len(r.Diagnosis.Causes) == 0 && len(r.Diagnosis.Controls) > 0 && !r.Engine.Servers: // it needs no fault
+	case r.Diagnosis.NeedsNoFault:
 	case len(r.Diagnosis.Confirmed()) == 0:
 		d.Line("%s", r.NoCause())
-		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown && r.Engine.Servers {
+		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown && !r.Shortens {
 			d.Line("A shorter scenario is easier to explain: shrink this one with ijongo minimize, and try again.")
 		}
 	case d.Markdown:

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -13,21 +14,17 @@ import (
 
 func (r sections) failure(d *doc.Document) {
 	d.Line("%s: %s", r.Test, r.headline())
-	if r.Engine.Servers {
-		d.Quote(r.Message())
-	} else {
-		d.Quote(WithoutKey(r.Key, r.Text))
-	}
+	d.Quote(r.Engine.WithoutTitle(r.Key, r.Message()))
 }
+
+// headline returns the title of the failure.
+func (r sections) headline() string { return r.Engine.Title(r.Outcome()) }
 
 // briefFailure has the message without what the headline says, and with the source at the top of its first stack.
 func (r sections) briefFailure(d *doc.Document) {
 	d.Line("%s: %.300s", r.Test, r.headline())
 	s := r.Symptom()
-	detail := s.Detail()
-	if !r.Engine.Servers {
-		detail = WithoutKey(r.Key, detail)
-	}
+	detail := r.Engine.WithoutTitle(r.Key, s.Detail())
 	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(detail, 3+d.Detail)))...)
 	r.keepChain(d)
 	for _, l := range s.Circumstances(2 + d.Detail/2) {
@@ -68,11 +65,9 @@ func (r sections) withSource(message []symptom.Line) (lines []doc.Phrase) {
 
 // title names the symptom of a cluster, and the function in which its cause is.
 func (r sections) title(d *doc.Document) {
-	title := r.Test + ": " + r.Key
-	if r.Engine.Servers {
+	title := r.Test + ": " + r.headline()
+	if slices.Contains(r.Engine.Style().BugReport, engine.SymptomTitle) {
 		title = capital(r.Headline()) + r.occasion()
-	} else if r.Scenario != nil {
-		title = r.Test + ": " + r.headline()
 	}
 	d.Heading(1, "%s", doc.Words(title))
 }
@@ -111,14 +106,11 @@ func windowStaysIn(c experiment.Cause, function string) bool {
 
 // reproduced introduces the failure to a reader who does not know ijongo.
 func (r sections) reproduced(d *doc.Document) {
-	if r.Engine.Servers {
+	style := r.Engine.Style()
+	if slices.Contains(style.BugReport, engine.FailureHeading) {
 		d.Heading(2, "Failure")
 	}
-	how := "a fuzzer"
-	if r.Engine.Servers {
-		how = "a deterministic simulator that injects faults"
-	}
-	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)
+	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", style.Tool)
 	d.Quote(r.Message())
 	r.keepChain(d)
 }
@@ -126,10 +118,7 @@ func (r sections) reproduced(d *doc.Document) {
 func (r sections) allWaits(d *doc.Document) { r.waitsWithin(d, math.MaxInt) }
 
 func (r sections) waits(d *doc.Document) {
-	most := 3 + d.Detail
-	if !r.Engine.Servers { // their list ends with idle goroutines
-		most = 4 + d.Detail/3
-	}
+	most := r.Engine.MostWaits(d.Detail)
 	if r.Symptom().Deadlocked != nil { // a part of a cycle explains nothing
 		most = 10
 	}

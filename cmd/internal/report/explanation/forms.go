@@ -4,7 +4,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
 // sections has a method for each section of an explanation. A section that has nothing to say adds nothing.
@@ -13,14 +15,22 @@ type sections struct{ *explain.Report }
 // Screen returns what matters most. The last line is more, which says how to see the rest.
 func Screen(report *explain.Report, more string) string {
 	r := sections{report}
-	if !r.Engine.Causes {
-		return doc.Screen(r.join(r.briefFailure, r.unfinished, r.events, r.conclusion), more)
+	style := r.Engine.Style()
+	screen := r.join(append([]doc.Report{r.briefFailure, r.unfinished}, r.listed(style.Screen)...)...)
+	if len(style.BelowScreen) == 0 {
+		return doc.Screen(screen, more)
 	}
-	if !r.Engine.Servers { // the diagram follows the screen, because it must not fold what has led to the failure
-		screen := doc.Screen(r.join(r.briefFailure, r.unfinished, r.shortCause, r.waits, r.repeats, r.branches), "")
-		return strings.TrimRight(screen, "\n") + "\n\n" + doc.Text(r.join(r.run)) + "\n" + more + "\n"
+	return strings.TrimRight(doc.Screen(screen, ""), "\n") + "\n\n" + doc.Text(r.join(r.listed(style.BelowScreen)...)) + "\n" + more + "\n"
+}
+
+// listed returns the brief forms of some sections.
+func (r sections) listed(list []engine.Section) []doc.Report {
+	brief := map[engine.Section]doc.Report{
+		engine.Events: r.events, engine.Run: r.run, engine.Steps: r.steps, engine.Conclusion: r.conclusion,
+		engine.Cause: r.briefCause, engine.ShortCause: r.shortCause, engine.Waits: r.waits, engine.Repeats: r.repeats,
+		engine.Value: r.value, engine.Suspects: r.suspects, engine.Branches: r.branches,
 	}
-	return doc.Screen(r.join(r.briefFailure, r.unfinished, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)
+	return ordered.Map(list, func(s engine.Section) doc.Report { return brief[s] })
 }
 
 // Long returns all of an explanation. Unless whole is set, a long diagram is shortened.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/cmd/internal/command/explain/life"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -28,23 +28,23 @@ func TestLongWaitKeepsTheHolder(t *testing.T) {
 	sentence := "goroutine A waits in kv.get (kv.go:1)" + strings.Repeat(" from kv.(*"+strings.Repeat("long", 20)+").get", 4) + " " + holder
 
 	inTimeline := wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Locked: true, Bare: sentence, Text: "(" + sentence + ")"}
-	checkForms(t, &explain.Report{Engine: engine.Cluster, Key: "stuck", Records: []wire.Record{inTimeline}}, holder, "…")
-	checkForms(t, &explain.Report{Engine: engine.Cluster, Key: "stuck", Text: sentence, Facts: &wire.Facts{Chained: true}}, holder, "…")
+	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "stuck", Records: []wire.Record{inTimeline}}, holder, "…")
+	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "stuck", Text: sentence, Facts: &wire.Facts{Chained: true}}, holder, "…")
 }
 
 func TestUnfinished(t *testing.T) {
 	u := &explain.Unfinished{Reproduced: true, Untried: []string{"one", "another"}}
 	const untried = "Not tried, or not finished: one; another."
 	checkForms(t, &explain.Report{Key: "lost", Unfinished: u}, untried, "interrupted")
-	checkForms(t, &explain.Report{Engine: engine.Cluster, Key: "lost", Unfinished: u}, untried, "allows no experiment")
-	checkForms(t, &explain.Report{Engine: engine.Cluster, Key: "lost", Unfinished: u, Diagnosis: &experiment.Diagnosis{Unfinished: true}},
+	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "lost", Unfinished: u}, untried, "allows no experiment")
+	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "lost", Unfinished: u, Diagnosis: &experiment.Diagnosis{Unfinished: true}},
 		"No cause is known yet.", "No experiment has confirmed")
 	checkForms(t, &explain.Report{Key: "lost", Unfinished: new(explain.Unfinished)}, "was not reproduced", "reproduces this failure")
 }
 
 func TestEvidenceOfAnotherRunSaysSo(t *testing.T) {
 	suspect := trait.Shared{Func: "kv.put", Failing: 4, OfFailing: 4, Passing: 1, OfPassing: 4}
-	got := Screen(&explain.Report{Engine: engine.Cluster, Shared: []trait.Shared{suspect}, OtherRun: true, Lives: []life.Life{{Value: "v1"}}, OtherLives: true}, "")
+	got := Screen(&explain.Report{Engine: engines.Cluster, Shared: []trait.Shared{suspect}, OtherRun: true, Lives: []life.Life{{Value: "v1"}}, OtherLives: true}, "")
 	if strings.Count(got, "of another failing run") != 2 || !strings.Contains(got, "and 1 of 4 passing runs") {
 		t.Errorf("got\n%s", got)
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/cmd/internal/command/explain/life"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -20,7 +20,7 @@ import (
 
 // reportOf returns one that has a text wherever the user's can be, so many times in each list.
 func reportOf(text string, n int) *explain.Report {
-	r := &explain.Report{Engine: engine.Cluster, Test: text, Key: text, Text: strings.Repeat(text+"\n", n)}
+	r := &explain.Report{Engine: engines.Cluster, Test: text, Key: text, Text: strings.Repeat(text+"\n", n)}
 	r.Replay = explain.Replay{Test: text, Package: text, Checkout: &revision.Checkout{Dir: text}, File: text, Input: r.Text, Commands: []string{text}}
 	events := make([]life.Event, n)
 	for i := range n {
@@ -153,7 +153,7 @@ func TestMarkdownClones(t *testing.T) {
 
 // Among many steps, losses and lines of output, the key lines have the few that matter most.
 func TestKeyLines(t *testing.T) {
-	r := &explain.Report{Engine: engine.Cluster, Text: "lost\n#1 add v1 at a: ok", Study: &cause.Study{Needs: []cause.Need{{Step: 0, Needed: true}, {Step: 1}}}}
+	r := &explain.Report{Engine: engines.Cluster, Text: "lost\n#1 add v1 at a: ok", Study: &cause.Study{Needs: []cause.Need{{Step: 0, Needed: true}, {Step: 1}}}}
 	add := func(kind wire.RecordKind, step int, text string) {
 		r.Records = append(r.Records, wire.Record{At: time.Duration(1+len(r.Records)) * time.Second, Kind: kind, Machine: "a", Step: step, Text: text})
 	}

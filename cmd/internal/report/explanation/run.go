@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -83,7 +84,7 @@ func Draw(d *doc.Document, told *story.Story, margin func(event int) string) {
 // margin is what stands beside an event: its number, and how many of the schedules fail that
 // begin like this one.
 func (r sections) margin(event int) string {
-	isNumberAlone := len(r.Chances) == 0 && !r.Engine.Servers
+	isNumberAlone := len(r.Chances) == 0 && r.Engine.Style().Timeline == engine.Diagram
 	switch {
 	case isNumberAlone && event >= 0:
 		return fmt.Sprintf("%5d  ", event)
@@ -100,10 +101,10 @@ func (r sections) diagram(whole bool) doc.Report {
 	return func(d *doc.Document) {
 		// The waits for locks have a section, and a diagram would cut them short.
 		records := slices.DeleteFunc(slices.Clone(r.Records), func(rec wire.Record) bool { return rec.Locked })
-		switch {
-		case r.Engine.Servers && whole:
+		switch isLong := r.Engine.Style().Timeline == engine.Lines; {
+		case isLong && whole:
 			Draw(d, story.Of(records, r.Timeline), r.margin)
-		case r.Engine.Servers:
+		case isLong:
 			Draw(d, story.Of(records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
 		case whole:
 			DrawEvents(d, r.Records, r.Timeline, 0, r.margin)

@@ -12,7 +12,6 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
-	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/cmd/internal/report/web"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -65,9 +64,7 @@ func Write(w io.Writer, r *explain.Report) error {
 func (p *page) Failure() string {
 	s := p.Symptom()
 	text := strings.TrimPrefix(s.Detail()+"\n", p.Key+"\n")
-	if p.Engine.Servers {
-		text = symptom.Text(append(symptom.Lines(text, symptom.AllCalls), s.Circumstances(symptom.AllCalls)...))
-	}
+	text = p.Engine.Abridge(p.Outcome(), text)
 	text = p.Sources.Localize(strings.TrimRight(text+strings.Join(p.Waits(), "\n"), "\n"))
 	return new(source.Finder).Abbreviate(p.Paths.Hide(text)) // a directory that is cut could no longer be hidden
 }

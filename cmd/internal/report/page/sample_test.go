@@ -9,8 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
 	"github.com/ijongo/ijongo/cmd/internal/command/explain/life"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
-	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -27,7 +27,7 @@ func clusterReport(t *testing.T, operations int) *explain.Report {
 	}
 	rate := func(hits int) lab.Rate { return lab.Rate{Hits: hits, Runs: 20} }
 	r := &explain.Report{
-		Engine: engine.Cluster,
+		Engine: engines.Cluster,
 		Test:   "FuzzStore", Key: "violated: what was written is there", Text: "violated: what was written is there\nb lacks v7",
 		Scenario: s, Summary: []string{"It fails with 15 of 20 other seeds.", "It needs step 1."}, Chances: []int{15, 15, 20}, Runs: 20, Failing: 8,
 		Study: &cause.Study{Needs: []cause.Need{
