@@ -18,6 +18,7 @@ require (
 	github.com/creack/pty v1.1.25
 	github.com/dave/dst v0.28.0
 	github.com/docker/go-units v0.5.0
+	github.com/google/renameio/v2 v2.0.2
 	github.com/ijongo/ijongo/runtime v0.0.0-20270110072238-4807a9a9cc5d
 	github.com/johannesboyne/gofakes3 v1.4.0
 	github.com/rogpeppe/go-internal v1.16.0

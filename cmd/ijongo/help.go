@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/tools/txtar"
 
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
@@ -191,12 +191,10 @@ func hanging(head string, column int, text string) (lines []string) {
 
 // wrap breaks the lines of text at spaces. The rest of an indented line is indented further.
 func wrap(text string, width int) (lines []string) {
-	const hyphen = "\u2011" // stands in for -, after which Wordwrap would break the name of a flag
-	for line := range strings.SplitSeq(strings.ReplaceAll(text, "-", hyphen), "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		words := strings.TrimLeft(line, " ")
 		indent := line[:len(line)-len(words)]
-		wrapped := ansi.Wordwrap(words, width-2*len(indent), "")
-		wrapped = strings.NewReplacer(hyphen, "-", "\n", "\n"+indent+indent).Replace(wrapped)
+		wrapped := strings.Join(quote.Wrap(words, width-2*len(indent)), "\n"+indent+indent)
 		lines = append(lines, strings.Split(indent+wrapped, "\n")...)
 	}
 	return lines

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,7 +15,7 @@ import (
 
 // Write is like os.WriteFile, but an error leaves the file as it was. A process
 // that runs the old file, or has it open, keeps it. If the writer is killed,
-// a file .ijongo-* stays beside it, which corpus.Sweep removes.
+// a hidden file whose name ends in many digits stays beside it, which corpus.Sweep removes.
 func Write(name string, data []byte, perm fs.FileMode) error {
 	return write(name, bytes.NewReader(data), perm)
 }
@@ -88,26 +87,6 @@ func ReadJSON(name string, v any, advice string) error {
 	}
 	if err := json.Unmarshal(text, v); err != nil {
 		return fmt.Errorf("%s: %w (%s)", name, err, advice)
-	}
-	return nil
-}
-
-func write(name string, content io.Reader, perm fs.FileMode) error {
-	temp, err := os.CreateTemp(filepath.Dir(name), ".ijongo-*")
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(temp, content)
-	err = errors.Join(err, temp.Chmod(perm))
-	if _, missing := os.Stat(name); missing == nil {
-		err = errors.Join(err, temp.Sync()) // the old content goes only when the new is on the disk
-	}
-	err = errors.Join(err, temp.Close())
-	if err == nil {
-		err = os.Rename(temp.Name(), name)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(temp.Name()))
 	}
 	return nil
 }

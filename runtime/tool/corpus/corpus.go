@@ -121,7 +121,7 @@ func Sweep(dir string, age time.Duration) error {
 		return err
 	}
 	for _, e := range all {
-		if !strings.HasPrefix(e.Name(), tempPrefix) || age > 0 && !older(e, age) {
+		if !isTemporary(e.Name()) || age > 0 && !older(e, age) {
 			continue
 		}
 		if err := os.Remove(filepath.Join(dir, e.Name())); err != nil && !os.IsNotExist(err) {
@@ -129,6 +129,14 @@ func Sweep(dir string, age time.Duration) error {
 		}
 	}
 	return nil
+}
+
+// isTemporary reports whether a file is one that [Add] or the command's package wholefile has yet to rename. That package
+// puts a dot before the final name, and a random 63-bit number after it.
+func isTemporary(name string) bool {
+	const leastDigits = 12
+	digits := len(name) - len(strings.TrimRight(name, "0123456789"))
+	return strings.HasPrefix(name, tempPrefix) || strings.HasPrefix(name, ".") && digits >= leastDigits
 }
 
 // older reports whether a file was last written longer ago than age.

@@ -136,7 +136,7 @@ func TestSweep(t *testing.T) {
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{tempPrefix + "1", "seed", ".keep"} {
+	for _, name := range []string{tempPrefix + "1", ".stats.json5577006791947779410", "seed", ".keep", ".notes2"} {
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -144,7 +144,7 @@ func TestSweep(t *testing.T) {
 	if err := Sweep(dir, 0); err != nil {
 		t.Fatal(err)
 	}
-	wantFiles(t, dir, 2)
+	wantFiles(t, dir, 3)
 }
 
 // child makes the test binary run one of the functions below and exit.

@@ -8,8 +8,6 @@ import (
 	"text/tabwriter"
 	"unicode/utf8"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
@@ -127,16 +125,10 @@ func Indent(text string) string {
 	return "    " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n    ")
 }
 
-// Wordwrap breaks at every space and hyphen. Where it must not, these characters for private use take their place.
-const (
-	keptHyphen = "\ue000"
-	keptSpace  = "\ue001"
-)
+// keptSpace takes the place of a space at which no line is to end.
+const keptSpace = "\ue001"
 
-var (
-	restoreKept = strings.NewReplacer(keptHyphen, "-", keptSpace, " ")
-	listItem    = regexp.MustCompile(`[,;] [^,;]+`)
-)
+var listItem = regexp.MustCompile(`[,;] [^,;]+`)
 
 // wrap breaks a text into lines at spaces, but not within a short item of a list. It never breaks a flag or a path,
 // even if that is wider than a line.
@@ -147,8 +139,7 @@ func wrap(text string, width int) []string {
 		}
 		return item[:2] + strings.ReplaceAll(item[2:], " ", keptSpace)
 	})
-	text = ansi.Wordwrap(strings.ReplaceAll(text, "-", keptHyphen), width, "")
-	return strings.Split(restoreKept.Replace(text), "\n")
+	return ordered.Map(quote.Wrap(text, width), func(line string) string { return strings.ReplaceAll(line, keptSpace, " ") })
 }
 
 // firstLines returns the first n lines of a wrapped text, with an ellipsis if it has more. It cuts a single word only

@@ -224,10 +224,7 @@ func (d *drawing) label(what, changes string, wrap bool) []string {
 // wrapped divides a text into lines of some columns. The further lines leave room for a hanging indent.
 func wrapped(text string, columns int) (lines []string) {
 	for room := columns; width(text) > room; room = columns - len(hangingIndent) {
-		first := prefix(text, room)
-		if space := strings.LastIndexByte(first, ' '); space > len(first)/2 {
-			first = first[:space] // break between words, since that keeps over half of the line
-		}
+		first := prefix(quote.Wrap(text, room)[0], room) // a word that is longer than a line is broken
 		lines = append(lines, first)
 		text = strings.TrimLeft(text[len(first):], " ")
 	}
