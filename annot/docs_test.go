@@ -76,7 +76,8 @@ func TestTablesOfCoverageLanguage(t *testing.T) {
 			t.Errorf("%s: %d tests", cells[1], len(scripts))
 		}
 		for _, script := range scripts {
-			if _, err := os.Stat("../testdata/script/" + script + ".txtar"); err != nil {
+			_, ofCommand := os.Stat("../testdata/script/" + script + ".txtar")
+			if _, err := os.Stat("../rewrite/testdata/passes/" + script + ".txtar"); err != nil && ofCommand != nil {
 				t.Errorf("%s: %v", cells[1], err)
 			}
 		}

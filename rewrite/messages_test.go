@@ -47,7 +47,7 @@ var unreached = map[string]bool{
 // TestEveryMessage looks for every message of these packages and of annot in the
 // scripts, and for those of annot in its own test data.
 func TestEveryMessage(t *testing.T) {
-	scripts := textOf(t, "../testdata/script/*.txtar")
+	scripts := textOf(t, "../testdata/script/*.txtar") + textOf(t, "testdata/passes/*.txtar")
 	show(t, messages(t, ".", "covergroup", "dictionary", "manifest", "module", "strip", "typecheck", "internal/load", "internal/count",
 		"internal/annotate", "internal/simulate", "internal/emit", "internal/expr", "internal/suspicion"), scripts)
 	show(t, messages(t, "../annot"), scripts+textOf(t, "../annot/testdata/*"))

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/internal/cover/covertest"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
 
@@ -105,7 +106,7 @@ func runScripts(t *testing.T, files []string, setup func(*testscript.Env) error)
 		Setup:               setup,
 		Condition:           condition,
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
-			"exits": exits, "harness": harness, "bins": bins, "release": release, "drawsearches": drawSearches,
+			"exits": exits, "harness": harness, "bins": covertest.Bins, "release": release, "drawsearches": drawSearches,
 		},
 	})
 }

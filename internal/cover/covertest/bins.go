@@ -1,4 +1,5 @@
-package main
+// Package covertest has a command for scripts that checks which bins a program has hit.
+package covertest
 
 import (
 	"fmt"
@@ -12,13 +13,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
-// bins compares what the processes that had DIR as their IJONGO_COVERDIR have
+// Bins compares what the processes that had DIR as their IJONGO_COVERDIR have
 // covered with a file: bins DIR FILE. The items of groups have a line each,
 // with the hits of every bin; bins of which a hit fails the run have an
 // exclamation mark, and those that are only counted are there when they were hit.
 // An asterisk in the file stands for any number of hits but 0, a question mark
 // for any number.
-func bins(ts *testscript.TestScript, neg bool, args []string) {
+func Bins(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: bins DIR FILE")
 	}
