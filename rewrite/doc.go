@@ -15,7 +15,8 @@
 //	simulate  prepares the code for a search: hooks, sites, determinism
 //	emit      makes the manifest and the files of the copy
 //
-// The passes decide where text goes. What the text is, smaller packages say, which know nothing of the pipeline:
+// The passes decide where text goes. What the text is, smaller packages say, which know nothing of the pipeline. Those
+// that the command imports too are directly below rewrite, and the others in rewrite/internal:
 //
 //	edge         which edges of the control flow need a counter
 //	access       which calls affect other goroutines without a lock or a channel
@@ -28,26 +29,31 @@
 //	antithesis   what the calls of the Antithesis SDK become
 //	dictionary   the words that an input may have to contain
 //	determine    what replaces random numbers, map order and the clock
+//	stdreads     which functions of the standard library read the clock or randomness
+//	client       what package calls has to know of the methods of a client
+//	violated     which checks a harness states only during a run
 //	glue         what inserted text calls
 //	edit         text inserted at an offset
 //	module       the folder in which all of that is built
 //
 // # From a comment to its bin
 //
-// This is the way of the comment "//ijon:cover elected ; if votes > 1". The paths begin at the root of the repository.
+// This is the way of the comment "//ijon:cover elected". The paths begin at the root of the repository.
 //
 //  1. annot.ParseFile finds the comment, parses it, and says at which offset its statement goes.
-//  2. Annotator.PlanFile in rewrite/internal/annotate/plan.go gets that directive, and asks for its statement.
-//  3. Statement in rewrite/internal/expr type-checks the condition at that place. It has the registry in
-//     rewrite/internal/annotate/annotations.go give the annotation the next ID, say 7, and returns a text such as
-//     "if votes > 1 { ijongo_cover(7) }". The annotator inserts that into the buffer of the file.
-//  4. rewrite/internal/emit/glue.go adds a file to the package, in which ijongo_cover calls probe.Cover. The file
-//     rewrite/internal/emit/injected.go writes the list of all annotations into the copy, indexed by their IDs.
-//  5. When the program starts, addProperty in runtime/tool/probe/property.go gives each property of that list its
-//     bins. A cover has the bin "hit".
-//  6. At run time, probe.Cover calls happened in the same file. That tells the listeners, and counts the hit with
-//     hitBinIn of runtime/tool/probe/bins.go.
-//  7. After the run, the worker reads the bins with Run.Touched. A run that is the first to hit one enters the corpus.
+//  2. Annotator.PlanFile in rewrite/internal/annotate/plan.go gets that directive. Its planPlaced calls
+//     Registry.statement in annotate.go, which calls Statement of rewrite/internal/expr.
+//  3. Statement type-checks the annotation at its place, and the switch in expr/call.go has the text for each verb.
+//     Register in annotate/annotations.go gives the annotation the next ID, say 7, so the text is "ijongo_cover(7)".
+//     With a clause "if", the text also reports how near a miss was (expr/passage.go). The annotator inserts it.
+//  4. rewrite/internal/emit/glue.go adds a file to the package, with the functions of glue/declarations.txt that it
+//     uses. There, ijongo_cover calls probe.Cover. emit/injected.go writes the list of all annotations into the copy.
+//  5. When an observed program first needs that list, addProperty in runtime/tool/probe/property.go gives each
+//     property its bins. This cover has the bin "hit".
+//  6. At run time, Cover in probe/observe.go calls happened in property.go. That tells the listeners, and counts the
+//     hit with hitBinIn of bins.go.
+//  7. After the run, Worker.count in runtime/tool/worker/worker.go calls Run.Read of runtime/internal/common/feedback,
+//     which copies the bins that were hit from probe.Run.Touched. The search takes its feedback from that copy.
 //
 // # Limits
 //

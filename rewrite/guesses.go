@@ -15,7 +15,7 @@ import (
 // mostGuesses is how many states are guessed for a harness of nodes, as many as ijongo suggest proposes.
 const mostGuesses = 10
 
-// WithGuesses returns the plan with suggested annotations added, as [Plan.WithStandIns] does for a cluster.
+// WithGuesses returns the plan with suggested annotations added, as [Plan.WithClusterGuesses] does for a cluster.
 // If none of the user's annotations guides the search, the library under test gets the best suggestions.
 // It always gets the suggestions that Config.Awaited names, so that a scenario that waits for a guessed state still
 // runs after the user has written an annotation. Callers pass suggest.Guesses as guess.
@@ -46,8 +46,8 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	prog.Faults = p.Faults // the user cannot act on warnings about suggestions
 	prog.markGuesses()
 	m := prog.emitter.Manifest()
-	m.StandIns = m.GuessedStates(written)
-	m.StandIns.Written = p.Annotated()
+	m.Guesses = m.GuessedStates(written)
+	m.Guesses.Written = p.Annotated()
 	return &Plan{m, prog.Faults, prog}, prog.Beyond.Err
 }
 

@@ -175,7 +175,7 @@ func (s step) edit(t *testing.T, dir string) {
 func writeCopy(t *testing.T, c Config) (files map[string]string, planned string) {
 	p, err := NewPlan(t.Context(), c)
 	if err == nil && c.Sites {
-		p, err = p.WithStandIns(t.Context(), suggestInStore)
+		p, err = p.WithClusterGuesses(t.Context(), suggestInStore)
 	}
 	if err == nil {
 		err = p.Err()

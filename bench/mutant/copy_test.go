@@ -15,7 +15,7 @@ func TestExampleIsCopiedWithoutFinds(t *testing.T) {
 	for name, text := range map[string]string{
 		"go.mod": "module example.com/harness\n", "raft.ijon": "ijon 1\n", "testdata/raft/save.go": "package raft\n",
 		"testdata/fuzz/FuzzRaft/found": "go test fuzz v1\n", ".ijongo/FuzzRaft/stats.jsonl": "{}\n",
-		"testdata/scenarios/FuzzRaft/found.scenario": "ijongo scenario 2\n",
+		"testdata/scenarios/FuzzRaft/found.scenario": "ijongo scenario 3 for nodes\n",
 	} {
 		path := filepath.Join(example, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {

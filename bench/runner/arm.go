@@ -50,7 +50,7 @@ var Arms = []Arm{
 	{Name: "goal-reads", About: "default, with -goal reads", Goal: "reads"},
 }
 
-// without is in the name of an arm that leaves out some mutators or rules, as in without-gaps-recipes. Another arm than
+// without is in the name of an arm that leaves out some arms or rules, as in without-gaps-recipes. Another arm than
 // the default comes before it, as in suspicion-without-restarts.
 const without = "without-"
 
@@ -58,7 +58,7 @@ const without = "without-"
 func ArmNamed(name string) (Arm, error) {
 	if base, list, ok := strings.Cut(name, without); ok {
 		a, err := ArmNamed(cmp.Or(strings.TrimSuffix(base, "-"), Default))
-		a.Name, a.About = name, a.Name+", without these mutators or rules"
+		a.Name, a.About = name, a.Name+", without these arms or rules"
 		a.X = append(slices.Clip(a.X), "without="+strings.ReplaceAll(list, "-", ","))
 		return a, err
 	}

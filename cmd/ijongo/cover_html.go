@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/cmd/internal/report"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	page "github.com/ijongo/ijongo/cmd/internal/report/coverpage"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
@@ -99,7 +99,7 @@ func addAccount(d *page.Data, dir string) error {
 		return err
 	}
 	p := all[0].Progress
-	for label, text := range account.OnPage(p).All() {
+	for label, text := range summary.OnPage(p).All() {
 		d.Account = append(d.Account, page.Fact{Label: label, Text: text})
 	}
 	if p.Tested != nil {

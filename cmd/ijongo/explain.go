@@ -15,7 +15,7 @@ import (
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("explain", stderr)
 	runs := flags.Int("n", 0, "use up to `N` runs to measure each failure rate (default 200, or 20 for a cluster)")
-	long := flags.Bool("long", false, "also print the failure rates with other seeds, all suspects, the history of the values involved, and a sequence diagram")
+	long := flags.Bool("long", false, "also print all suspects and a sequence diagram, and for a cluster the failure rates with other seeds and the history of the values involved")
 	limit := flags.Duration("time", 5*time.Minute, "stop after `D`, not counting the build, and print what is known so far; 0 is no limit")
 	out := printer{Writer: stdout}
 	out.flag(flags)

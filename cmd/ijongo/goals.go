@@ -8,7 +8,7 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
-	"github.com/ijongo/ijongo/cmd/internal/command/closure"
+	"github.com/ijongo/ijongo/cmd/internal/command/savedgoal"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -17,8 +17,8 @@ import (
 
 // saveGoal is ijongo cmin -goal.
 func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal string, stdout io.Writer) error {
-	saved, err := closure.Save(ctx, t, r, goal)
-	if f, ok := errors.AsType[*closure.Failure](err); ok {
+	saved, err := savedgoal.Save(ctx, t, r, goal)
+	if f, ok := errors.AsType[*savedgoal.Failure](err); ok {
 		return &exitError{1, fmt.Sprintf("ijongo cmin: nothing is changed, since a saved scenario fails: %s (fix that first: %s)",
 			quote.Line(f.Key), selfCommand("replay", pathArg(f.Path)))}
 	} else if err != nil {
@@ -40,11 +40,11 @@ func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal str
 
 // replayGoal replays the saved scenarios of a goal. They fail if one of their runs does, or if they keep too few bins.
 func (r *regressions) replayGoal(ctx context.Context, index string, w io.Writer) error {
-	result, err := closure.Check(ctx, ownSource(w), index, r.with, r.known)
+	result, err := savedgoal.Check(ctx, ownSource(w), index, r.with, r.known)
 	if err != nil {
 		return err
 	}
-	keep := cmp.Or(r.keepBins, closure.DefaultKept)
+	keep := cmp.Or(r.keepBins, savedgoal.DefaultKept)
 	if err := write(w, report.Goal(result, keep, r.withFlags())); err != nil || result.Kept() >= keep && len(result.Failures) == 0 {
 		return err
 	}

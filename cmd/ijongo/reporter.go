@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/report"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/rewrite/manifest"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
@@ -186,7 +186,7 @@ func (o *reporter) end(r *campaign.Result) error {
 			progress.Progress
 			Advice      string
 			Interrupted bool
-		}{r.Progress, account.Advice(&r.Progress), r.Interrupted})
+		}{r.Progress, summary.Advice(&r.Progress), r.Interrupted})
 	} else if err := o.result(r); err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ func runStatus(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the search in a full-screen view; press q to leave")
 	why := flags.Bool("why", false, "print only which annotations helped the search")
-	accounts := flags.Bool("account", false, "print only the full account of what the search has tested, and where its CPU time has gone")
+	accounts := flags.Bool("account", false, "print only the full summary of what the search has tested, and where its CPU time has gone")
 	byVerdict := flags.Bool("verdict", false, "exit with the exit code of the search with -why and -account too")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
@@ -64,7 +64,7 @@ func runStatus(ctx context.Context, args []string, stdout, stderr io.Writer) err
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)
 			case *accounts && (s.Progress == nil || s.Progress.Account == nil):
-				err = fmt.Errorf("ijongo status: %s has no account: its search has not reported yet, or was made by afl-fuzz or an earlier ijongo", filepath.Join(s.Dir, s.Name))
+				err = fmt.Errorf("ijongo status: %s has no summary: its search has not reported yet, or was made by afl-fuzz or an earlier ijongo", filepath.Join(s.Dir, s.Name))
 			case *accounts:
 				err = write(stdout, report.Account(s))
 			case *why && s.Why == nil:

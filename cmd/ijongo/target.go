@@ -67,18 +67,18 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 	m := b.Manifest
 	printWarnings(stderr, m.Warnings)
 	t.Logf("%s of %s: %s, %s in %s", t.Name, t.Package.ImportPath, plural.Of(len(m.Counters), "counter"), plural.Of(m.Annotated(), "annotation"), first(m.Packages, "packages"))
-	if m.StandIns == nil {
+	if m.Guesses == nil {
 		return
 	}
 	if t.Package.Nodes {
-		report.DescribeGuesses(t, m.StandIns)
+		report.DescribeGuesses(t, m.Guesses)
 		return
 	}
 	var parts []string
-	if n := m.StandIns.Functions; n > 0 {
+	if n := m.Guesses.Functions; n > 0 {
 		parts = append(parts, "rarely called functions ("+plural.Of(n, "candidate")+")")
 	}
-	if suggested := m.StandIns.Suggested; len(suggested) > 0 {
+	if suggested := m.Guesses.Suggested; len(suggested) > 0 {
 		parts = append(parts, first(suggested, "states")+" from ijongo suggest")
 	}
 	t.Logf("no annotation guides the search, so it watches %s", strings.Join(parts, ", and "))

@@ -25,7 +25,7 @@ type profileFile struct {
 }
 
 // Encode returns the profile as a JSON object: its fields and those of its parts
-// as they are named in this package and in package ijon, durations in
+// as they are named in this package and in package probe, durations in
 // nanoseconds, and its Format. Each item, bin and edge has a line of its own, so
 // that files can be compared with diff. An automatic cross has a line for each row.
 func (p *Profile) Encode() ([]byte, error) {

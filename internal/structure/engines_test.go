@@ -1,11 +1,8 @@
 package structure
 
 import (
-	"fmt"
-	"os"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -76,29 +73,33 @@ func TestPartsListTheirPackages(t *testing.T) {
 	}
 }
 
-// mostQuestions bounds the lines that ask which engine runs. Most of them are in the parser of scenarios, in the
-// rules that judge them, and in package cmd/internal/engine.
-const mostQuestions = 40
+// asksForEngine matches a line that asks which engine runs, names one, or imports its folder.
+var asksForEngine = regexp.MustCompile(`\b(OfNodes|IsNodes|IsCluster|IsForNodes|ForNodes|ForCluster)\b|\bengines\.(Bytes|Nodes|Cluster)\b|/engine/(bytes|nodes|cluster)\b`)
 
-// asksForEngine matches such a line, and also the declarations that it uses.
-var asksForEngine = regexp.MustCompile(`OfNodes|IsNodes|IsCluster|\bengine\.(Bytes|Nodes|Cluster)\b`)
+// mayAskForEngine are the files of the command outside cmd/internal/engine that may have such a line, and why.
+var mayAskForEngine = map[string]string{
+	"cmd/ijongo/mutants.go":                   "the help of a flag has the default of each engine",
+	"cmd/internal/command/mutants/session.go": "the stored report has the field Cluster",
+	"cmd/internal/failure/lab/lab.go":         "the lines that only record a run differ between the two languages",
+}
 
-func TestFewLinesAskForTheEngine(t *testing.T) {
-	var asking []string
+func TestOnlyEnginesAskForTheEngine(t *testing.T) {
+	seen := map[string]bool{}
 	for name := range readSources(t) {
-		text, err := os.ReadFile("../../" + name)
-		if err != nil {
-			t.Fatal(err)
+		if !strings.HasPrefix(name, "cmd/") || strings.HasPrefix(name, "cmd/internal/engine/") {
+			continue
 		}
-		for i, line := range strings.Split(string(text), "\n") {
+		for i, line := range strings.Split(readFile(t, name), "\n") {
 			if asksForEngine.MatchString(line) {
-				asking = append(asking, fmt.Sprintf("%s:%d", name, i+1))
+				if seen[name] = true; mayAskForEngine[name] == "" {
+					t.Errorf("%s:%d asks which engine runs (let engine.Engine do the work)", name, i+1)
+				}
 			}
 		}
 	}
-	slices.Sort(asking)
-	t.Logf("%d lines ask for the engine:\n%s", len(asking), strings.Join(asking, "\n"))
-	if len(asking) > mostQuestions {
-		t.Errorf("over %d lines ask for the engine (ask an engine.Failure, or give engine.Kind a property)", mostQuestions)
+	for name := range mayAskForEngine {
+		if !seen[name] {
+			t.Errorf("%s does not ask for the engine (remove it from the table)", name)
+		}
 	}
 }

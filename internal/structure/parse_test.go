@@ -11,12 +11,12 @@ import (
 // parsers are the files of the command that may parse a scenario or test whether bytes are one, with where the bytes
 // come from. All other code gets the parsed scenario.
 var parsers = map[string]string{
-	"cmd/internal/engine/scenario.go":        "the input of a run",
-	"cmd/internal/failure/repro/input.go":    "the report of a worker",
-	"cmd/internal/engine/judge/scenario.go":  "a file with a scenario",
-	"cmd/internal/command/stored/file.go":    "a file that the user names",
-	"cmd/internal/campaign/folder/load.go":   "the directory of a failure",
-	"cmd/internal/campaign/coverage/edit.go": "a trigger in the report of a worker",
+	"cmd/internal/engine/engines/scenario.go": "the input of a run",
+	"cmd/internal/failure/repro/input.go":     "the report of a worker",
+	"cmd/internal/engine/judge/scenario.go":   "a file with a scenario",
+	"cmd/internal/command/stored/file.go":     "a file that the user names",
+	"cmd/internal/campaign/folder/load.go":    "the directory of a failure",
+	"cmd/internal/campaign/coverage/edit.go":  "a trigger in the report of a worker",
 }
 
 func TestAScenarioIsParsedWhereItEnters(t *testing.T) {
@@ -26,7 +26,7 @@ func TestAScenarioIsParsedWhereItEnters(t *testing.T) {
 			continue
 		}
 		if parsers[name] == "" {
-			t.Errorf("%s parses a scenario (pass it a repro.Input, or call engine.Parse or repro.Reported)", name)
+			t.Errorf("%s parses a scenario (pass it a repro.Input, or call engines.Parse or repro.Reported)", name)
 		}
 		delete(unused, name)
 	}

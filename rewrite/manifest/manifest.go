@@ -30,9 +30,9 @@ type Manifest struct {
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
-	StandIns    *StandIns       `json:",omitempty"` // if the program has no annotations of its own
-	Sought      []string        `json:",omitempty"` // the names in Config.Awaited that no state has
-	Mutants     []mutant.Mutant `json:",omitempty"` // by number; see Config.Mutants
+	Guesses     *Guesses        `json:"StandIns,omitempty"` // if the program has no annotations of its own
+	Sought      []string        `json:",omitempty"`         // the names in Config.Awaited that no state has
+	Mutants     []mutant.Mutant `json:",omitempty"`         // by number; see Config.Mutants
 
 	Constants []ChangedConstant `json:",omitempty"` // that sidecars have changed
 
@@ -80,10 +80,10 @@ func (m *Manifest) SkippedFiles() int {
 }
 
 // Annotated is how many annotations the program has, with its suspicions, its groups and
-// what belongs to them. Stand-ins do not count.
+// what belongs to them. Guesses do not count.
 func (m *Manifest) Annotated() int {
-	if m.StandIns != nil {
-		return m.StandIns.Written
+	if m.Guesses != nil {
+		return m.Guesses.Written
 	}
 	n := len(m.Annotations)
 	for _, g := range m.Groups {
@@ -123,8 +123,8 @@ func (c ChangedConstant) String() string {
 	return fmt.Sprintf("%s changes the constant %s of %s from %s to %s", c.Pos, c.Name, c.Package, c.From, c.To)
 }
 
-// StandIns are what steers the search of a cluster or of nodes whose program has no annotations.
-type StandIns struct {
+// Guesses are what steers the search of a cluster or of nodes whose program has no annotations.
+type Guesses struct {
 	Functions int      // that report their entries; the search chooses rare ones
 	Suggested []string // the annotations and items of the manifest that are suggestions, and guide
 	Written   int      `json:",omitempty"` // the suspicions; of nodes also the other annotations, such as checks

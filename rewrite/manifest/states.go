@@ -8,8 +8,8 @@ import (
 )
 
 // GuessedStates lists, for the report to the user, the states that guide the search and that the user has not written.
-func (m *Manifest) GuessedStates(written []State) *StandIns {
-	added := new(StandIns)
+func (m *Manifest) GuessedStates(written []State) *Guesses {
+	added := new(Guesses)
 	for _, s := range m.States() {
 		if s.Guides && !slices.Contains(written, s) {
 			added.Suggested = append(added.Suggested, s.name)

@@ -3,6 +3,7 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -18,9 +19,7 @@ import (
 //	c.Faults &^= cluster.Disk
 //	c.Faults |= cluster.Wipe
 //
-// Avoid a bare complement such as ^Disk. It selects only among Kill, Power, Pause, Cut, Slow, Disk,
-// Clock and Upgrade, so that new kinds of fault cannot fail an old harness. For example, ^Disk |
-// Wipe does not include Wipe.
+// A bare complement such as ^Disk is an error, because it would have every kind that a later release adds.
 type Faults uint
 
 // The kinds of fault.
@@ -45,17 +44,12 @@ const (
 // DefaultFaults are the faults of a harness that does not set [Cluster.Faults].
 const DefaultFaults = Kill | Power | Pause | Cut | Slow | Disk | Stop | Join | Upgrade
 
-// inComplement are the kinds that a complement may have. The list is closed: a harness that
-// has passed must not fail because there is a new kind. Upgrade acts only with [Cluster.Upgrade].
-const inComplement = Kill | Power | Pause | Cut | Slow | Disk | Clock | Upgrade
-
-// meant returns the kinds that a harness means by a value. A bit that is no kind shows a
-// complement. Such bits stay, so that the result is never the default.
-func (f Faults) meant() Faults {
+// check returns an error if f is a complement, which has bits that are no kind of fault.
+func (f Faults) check() error {
 	if f&^everything != 0 {
-		return f &^ (everything &^ inComplement)
+		return errors.New("it is a complement, such as ^cluster.Disk (write: cluster.DefaultFaults &^ cluster.Disk)")
 	}
-	return f
+	return nil
 }
 
 // orNone returns 0 as a complement, with which the search may still wait and make calls.
@@ -79,7 +73,7 @@ func (c *Cluster) FaultsOn(machine string, faults Faults) {
 	if c.spec.OwnFaults == nil {
 		c.spec.OwnFaults = map[string]fault.Class{}
 	}
-	c.spec.OwnFaults[machine] = fault.Class(faults.meant())
+	c.spec.OwnFaults[machine] = fault.Class(faults)
 }
 
 // limitFaults checks the machines of FaultsOn, and sets the limits of jitter and outages.

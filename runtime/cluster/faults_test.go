@@ -9,15 +9,9 @@ import (
 )
 
 func TestFaultsMeant(t *testing.T) {
-	const first = Kill | Power | Pause | Cut | Slow | Disk | Clock
 	for _, c := range []struct{ written, want Faults }{
 		{0, 0},
 		{DefaultFaults, DefaultFaults},
-		{^Disk, first&^Disk | Upgrade},
-		{^(Disk | Clock | Upgrade), Kill | Power | Pause | Cut | Slow},
-		{^Faults(0) &^ Power, first&^Power | Upgrade},
-		{0xffff &^ Disk, first&^Disk | Upgrade},
-		{^(first | Upgrade), 0},
 		{Wipe, Wipe},
 		{Kill | Wipe, Kill | Wipe},
 		{DefaultFaults&^Disk | Corrupt, Kill | Power | Pause | Cut | Slow | Stop | Join | Upgrade | Corrupt},

@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,7 +48,15 @@ const (
 
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
-	c.spec.DefaultFaults, c.Faults = c.Faults == DefaultFaults, c.Faults.orNone().meant()
+	if err := c.Faults.check(); err != nil {
+		return fmt.Errorf("c.Faults: %w", err)
+	}
+	for _, machine := range slices.Sorted(maps.Keys(c.spec.OwnFaults)) {
+		if err := Faults(c.spec.OwnFaults[machine]).check(); err != nil {
+			return fmt.Errorf("c.FaultsOn(%q): %w", machine, err)
+		}
+	}
+	c.spec.DefaultFaults, c.Faults = c.Faults == DefaultFaults, c.Faults.orNone()
 	s := &c.spec
 	s.Faults, s.MostDown, s.Startup, s.OneProcess = fault.Class(c.Faults), c.MostDown, c.Startup, c.OneProcess
 	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {

@@ -122,3 +122,19 @@ func TestBadVolumes(t *testing.T) {
 		}
 	}
 }
+
+func TestAComplementOfFaultsIsRefused(t *testing.T) {
+	for want, choose := range map[string]func(c *Cluster){
+		"c.Faults: it is a complement":        func(c *Cluster) { c.Faults = ^Disk },
+		"c.Faults: it is a complement, such":  func(c *Cluster) { c.Faults = 0xffff &^ Disk },
+		`c.FaultsOn("a"): it is a complement`: func(c *Cluster) { c.FaultsOn("a", ^(Disk | Power)) },
+	} {
+		_, err := described(func(c *Cluster) {
+			c.Machine("a", func() {})
+			choose(c)
+		})
+		if err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}

@@ -13,7 +13,7 @@ import (
 
 func TestKillsAndPowerCutsAreCountedApart(t *testing.T) {
 	// The last power cut never comes, because b does not sync.
-	const text = `ijongo scenario 2
+	const text = `ijongo scenario 3 for nodes
 kill a for 0s
 powercut b for 0s
 powercut c, before 1st write

@@ -181,7 +181,7 @@ func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
 //	c.WhileIsolated("a leader steps down", 3*time.Second, (*node).isFollower)
 //
 // The run fails if the condition stays false for longer than within and one Latency, while nothing arrives or is read
-// from a TCP connection. The time begins again when the node itself has a fault: it is down, paused or held, a callback
+// from a TCP connection. The time begins again when the node itself has a fault: it is down, paused or delayed, a callback
 // or its disk fails or is slow, or its clock drifts.
 func (c *Cluster[N, M]) WhileIsolated(name string, within time.Duration, holds func(n N) bool) {
 	c.addSilence("WhileIsolated", holds != nil, check.Silence{

@@ -21,7 +21,7 @@ func playOn[N Node[M], M any](t testing.TB, describe func(*Cluster[N, M]), steps
 	h, err := environment.NewHarness(describerOf(describe), nil)
 	var o run.Outcome
 	if err == nil {
-		text := "ijongo scenario 2\n" + strings.ReplaceAll(steps, "; ", "\n")
+		text := "ijongo scenario 3 for nodes\n" + strings.ReplaceAll(steps, "; ", "\n")
 		err = runner.New(t.Name(), environment.New(h)).Run([]byte(text), &o)
 	}
 	switch {

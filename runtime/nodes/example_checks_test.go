@@ -19,7 +19,7 @@ func replay[N nodes.Node[M], M any](describe func(*nodes.Cluster[N, M]), steps s
 		log.Fatal(err)
 	}
 	var outcome run.Outcome
-	err = runner.New("FuzzLog", environment.New(h)).Run([]byte("ijongo scenario 2\n"+steps), &outcome)
+	err = runner.New("FuzzLog", environment.New(h)).Run([]byte("ijongo scenario 3 for nodes\n"+steps), &outcome)
 	switch {
 	case err != nil:
 		log.Fatal(err)

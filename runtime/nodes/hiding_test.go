@@ -200,7 +200,7 @@ func TestRunsGoPastKnownFailures(t *testing.T) {
 				want = c.passed + "; new"
 			}
 			var o run.Outcome
-			if err := runner.New(t.Name(), w).Run([]byte("ijongo scenario 2\n"+strings.ReplaceAll(c.steps, "; ", "\n")), &o); err != nil || o.Failure == nil {
+			if err := runner.New(t.Name(), w).Run([]byte("ijongo scenario 3 for nodes\n"+strings.ReplaceAll(c.steps, "; ", "\n")), &o); err != nil || o.Failure == nil {
 				t.Fatalf("%s: no failure; the error is %v", c.known, err)
 			}
 			var got []string

@@ -75,7 +75,7 @@ func runPuppets(change func(*puppets), steps string) (notes []string, o run.Outc
 		}
 	}), nil)
 	if err == nil {
-		text := "ijongo scenario 2\n" + strings.ReplaceAll(steps, "; ", "\n")
+		text := "ijongo scenario 3 for nodes\n" + strings.ReplaceAll(steps, "; ", "\n")
 		err = runner.New("FuzzPuppets", environment.New(h)).Run([]byte(text), &o)
 	}
 	return notes, o, err

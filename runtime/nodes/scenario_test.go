@@ -128,12 +128,12 @@ func TestTextMakesTheSameRun(t *testing.T) {
 
 func TestTextOfAPerson(t *testing.T) {
 	_, play := diaryPlayer(t, false, "nodes=2")
-	written := play(`ijongo scenario 2
+	written := play(`ijongo scenario 3 for nodes
 		at 1s: kill a for 2s
 		partition a from peers for 500ms
 		after 1s: do say on b
 		at 4.321s: pause all for 1s`)
-	want := play(`ijongo scenario 2
+	want := play(`ijongo scenario 3 for nodes
 		after 1s: kill a
 		partition a from b
 		after 500ms: release a to b
@@ -147,7 +147,7 @@ func TestTextOfAPerson(t *testing.T) {
 	if written.Hash != want.Hash || want.Refused != nil {
 		t.Errorf("the run is\n%s", strings.Join(written.timeline, "\n"))
 	}
-	if got := play(string(play("ijongo scenario 2\nset nodes = 5").header)).Machines; len(got) != 5 {
+	if got := play(string(play("ijongo scenario 3 for nodes\nset nodes = 5").header)).Machines; len(got) != 5 {
 		t.Errorf("against -set, the header of a scenario has the nodes %v", got)
 	}
 	if got := fmt.Sprint(written.Acted); got != "[1s 1s 2s 4.321s]" {
@@ -157,7 +157,7 @@ func TestTextOfAPerson(t *testing.T) {
 
 func TestIdleSteps(t *testing.T) {
 	_, play := diaryPlayer(t, false, "")
-	got := play(`ijongo scenario 2
+	got := play(`ijongo scenario 3 for nodes
 		lose a to b
 		kill a, before send
 		kill b, before sync
@@ -177,7 +177,7 @@ func TestIdleSteps(t *testing.T) {
 func TestMistakesOfAText(t *testing.T) {
 	_, play := diaryPlayer(t, false, "")
 	for text, want := range map[string]string{
-		"1":                                  "1:17: version 1 is for clusters",
+		"1":                                  "1:17: the scenario is for a cluster",
 		"2\nwipe a":                          "2:1: wipe is only for clusters",
 		"2\nkill d":                          `2:6: no node "d" (with these settings the harness has a, b, c)`,
 		"2\ndeliver a to 1":                  `2:14: no node "1"`,

@@ -64,7 +64,7 @@ func TestSubjectsOfChecks(t *testing.T) {
 		probe.Begin(0)
 		var o run.Outcome
 		r := runner.New(t.Name(), environment.New(h))
-		if err := r.Run([]byte("ijongo scenario 2\n"+strings.ReplaceAll(c.steps, "; ", "\n")), &o); err != nil || o.Failure != nil {
+		if err := r.Run([]byte("ijongo scenario 3 for nodes\n"+strings.ReplaceAll(c.steps, "; ", "\n")), &o); err != nil || o.Failure != nil {
 			t.Fatal(c.steps, err, o.Failure)
 		}
 		var why string

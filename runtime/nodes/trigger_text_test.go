@@ -61,7 +61,7 @@ func annotated(f func()) {
 
 func TestReportOfTriggers(t *testing.T) {
 	_, play := diaryPlayer(t, false, "")
-	got := play(`ijongo scenario 2
+	got := play(`ijongo scenario 3 for nodes
 			after 1s: do say on b
 			when speaks: lose every uint46 from it to peers
 			when speaks: kill it
@@ -85,7 +85,7 @@ func TestPatienceOfATrigger(t *testing.T) {
 		t.Fatal(err)
 	}
 	n := runner.New("FuzzDiary", environment.New(h))
-	input := []byte("ijongo scenario 2\nafter 1s: heal\nwhen speaks: heal\n")
+	input := []byte("ijongo scenario 3 for nodes\nafter 1s: heal\nwhen speaks: heal\n")
 	for _, test := range []struct{ patience, acts time.Duration }{
 		{2 * time.Second, 3 * time.Second},
 		{0, 21 * time.Second},

@@ -16,7 +16,7 @@ import (
 )
 
 // Node 0 has a log, which a goroutine writes in batches. The backups keep theirs in memory, and ask for what they lack.
-// The correct protocol does much that could fool the world: its check takes a lock that is held during syncs and
+// The correct protocol does much that could fool the world: its check takes a lock that is delayed during syncs and
 // callbacks, it counts its messages without a lock, and it relies on the order of links if they promise one.
 var serverFamily = family{
 	name:     "server",

@@ -272,7 +272,7 @@ func TestGoroutinesMaySpin(t *testing.T) {
 		{"for another", withGoroutines(t, spinUntilClosed), "work 1us; do x on a", "a goes on at 0s"},
 		{"two", withGoroutines(t, func(p *puppet, r Request) { go spinUntilClosed(p, r); spinUntilClosed(p, r) }),
 			"work 1us; stall close on a for 2s; do x on a", "a goes on at 2s; a goes on at 2s"},
-		{"for a held one", withGoroutines(t, spinUntilClosed), "work 1us; stall close on a for 2s; do x on a", "a goes on at 2s"},
+		{"for a delayed one", withGoroutines(t, spinUntilClosed), "work 1us; stall close on a for 2s; do x on a", "a goes on at 2s"},
 	})
 }
 

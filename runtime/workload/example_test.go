@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/workload"
 )
 
-// A harness passes its *cluster.Cluster to Attach. The examples use this stand-in, which
+// A harness passes its *cluster.Cluster to Attach. The examples use this fake, which
 // has one machine and no faults, and gives each client one turn.
 type cluster struct{ failed bool }
 

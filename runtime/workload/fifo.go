@@ -64,7 +64,7 @@ func (q *queue) unexplained() error {
 // settleOrder is the verdict when no further dequeue will return.
 func (q *queue) settleOrder() error {
 	if q.violated(checkRealTime, q.unexplained()); len(q.overtakings) > 0 {
-		q.cannotDecide(fmt.Sprintf("%v, but an indeterminate dequeue may have held that back (%s)", q.overtakings[0], fewerIndeterminate))
+		q.cannotDecide(fmt.Sprintf("%v, but an indeterminate dequeue may have delayed that (%s)", q.overtakings[0], fewerIndeterminate))
 	}
 	return nil
 }

@@ -216,7 +216,7 @@ func TestHungDequeue(t *testing.T) {
 		{"v1 v2 v3", "", ""},
 		{"v2 v3", "", "no dequeue has returned v1, but 1 indeterminate dequeue may have taken as many"},
 		{"v3", "no dequeue has returned v1 and 1 other value\n(.*\n)*#4 dequeue at a: indeterminate: no answer", ""},
-		{"v2 v1 v3", "", "v2 is delivered before v1, but an indeterminate dequeue may have held that back"},
+		{"v2 v1 v3", "", "v2 is delivered before v1, but an indeterminate dequeue may have delayed that"},
 		{"v3 v2 v1", "v3 is delivered before v.\n", ""},
 	} {
 		f, hung := newFake(t, 1, ""), make(chan struct{})

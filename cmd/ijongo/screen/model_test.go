@@ -47,7 +47,7 @@ func shown() *model {
 	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", OK: 444, Rejected: 20}}}
 	p.Sweep = &progress.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
 	m.Update(p)
-	oneKill, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 1s\n"))
+	oneKill, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 1s: kill a for 1s\n"))
 	if err != nil {
 		panic(err)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
@@ -63,12 +63,7 @@ func (m *model) head() string {
 
 // headline returns the result so far.
 func (m *model) headline() string {
-	p, distinct := &m.now, 0
-	for _, f := range m.failures {
-		if f.SymptomOf == "" {
-			distinct++
-		}
-	}
+	p, distinct := &m.now, len(m.failures)
 	result, runs := bold.Render("no failures"), number(p.Runs)+" runs"
 	if distinct > 0 {
 		result = bad.Render(plural.Of(distinct, "failure"))
@@ -89,7 +84,7 @@ func (m *model) body() []string {
 	latest := max(len(m.failures)-1, 0)
 	return slices.Concat(
 		m.section("failure", reports(m.failures[latest:])),
-		m.section("what the runs did", account.Live(&m.now).Within(m.width, linesOfRow)),
+		m.section("what the runs did", summary.Live(&m.now).Within(m.width, linesOfRow)),
 		m.section("warnings", m.warnings()),
 		m.section("coverage", m.coverage()),
 		m.section("best values", m.best()),

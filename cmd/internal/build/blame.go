@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// instrument is rewrite.Instrument, with stand-ins for a cluster, and with likely causes for
+// instrument is rewrite.Instrument, with guesses for a cluster, and with likely causes for
 // packages that do not compile. An error in an annotation has none.
 func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*manifest.Manifest, error) {
 	defer collectLessHere()()
@@ -25,7 +25,7 @@ func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*manifest.M
 		return nil, p.blame(ctx, err)
 	}
 	if err == nil && p.Simulated && !c.NoCounters {
-		plan, err = plan.WithStandIns(ctx, suggest.StandIns)
+		plan, err = plan.WithClusterGuesses(ctx, suggest.ClusterGuesses)
 	}
 	if err == nil && p.Simulated && !c.NoCounters {
 		plan, err = withAwaitedGuesses(ctx, plan)

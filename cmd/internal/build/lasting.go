@@ -36,8 +36,8 @@ func (p *Package) withoutDeletedPackages(ctx context.Context, functions []string
 // annotations, so the user's first annotation would otherwise break the scenarios that were saved before it.
 func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan, error) {
 	lacksStates := len(plan.Sought) > 0
-	hasStandIns := plan.StandIns != nil
-	if !lacksStates || hasStandIns {
+	hasGuesses := plan.Guesses != nil
+	if !lacksStates || hasGuesses {
 		return plan, nil
 	}
 	plan, err := plan.WithGuesses(ctx, func(library []*packages.Package, _ int, awaited []string) []string {
@@ -45,7 +45,7 @@ func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan,
 	})
 	if err == nil {
 		// These states only observe. A search that uses the same build must not report that they guide it.
-		plan.StandIns = nil
+		plan.Guesses = nil
 	}
 	return plan, err
 }

@@ -166,7 +166,7 @@ func (s *search) forAnswers(account *wire.Account) *answer.Search {
 	}
 	for _, f := range s.found {
 		of.Found = append(of.Found, answer.Found{
-			Name: f.Name, Keys: []string{f.Key, f.Former}, EndsWorker: repro.Fatal(f.Ending), Again: s.goals.again[f.Name],
+			Name: f.Name, Key: f.Key, EndsWorker: repro.Fatal(f.Ending), Again: s.goals.again[f.Name],
 			File: folder.Relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.InputPath())),
 		})
 	}

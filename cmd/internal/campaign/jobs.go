@@ -66,7 +66,7 @@ func (s *search) addRepeat(j triage.Suspect) {
 	key, n := j.Key, s.jobs.repeats[j.Key]
 	s.jobs.repeats[key]++
 	if n == 0 && !s.seen[key] { // no failure of the key has looked for earlier ones
-		earlier, err := s.triage.Namesakes(&folder.Failure{Name: folder.NameOf(key, key), Key: key, Former: j.Former})
+		earlier, err := s.triage.Namesakes(&folder.Failure{Name: folder.NameOf(key, key), Key: key})
 		s.fail(err)
 		s.addOthers(j.Order, triage.JobsFor(earlier, j.Input))
 	}
@@ -107,9 +107,9 @@ func (q *jobs) isNovel(o wire.Outcome) bool {
 // holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
 // it examines them. Otherwise many would be left when its time is over. They go on once examining has had its share.
 func (s *search) holdWorkers() {
-	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.HasSpentShare()
-	s.held.Store(held)
-	s.refiner.SetAwaited(held)
+	paused := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.HasSpentShare()
+	s.paused.Store(paused)
+	s.refiner.SetAwaited(paused)
 }
 
 // addOthers queues what is to be compared with a failure.

@@ -27,6 +27,11 @@ func (s *search) recheck(ctx context.Context) error {
 	defer s.triage.Runner.Fresh()
 	for _, key := range slices.Sorted(maps.Keys(s.triage.Earlier)) {
 		for _, f := range s.triage.Earlier[key] {
+			if isBack := !f.Fixed.IsZero() && s.sameTarget(f) && s.Known.HasScenario(f.Parsed); isBack {
+				if err := f.Settle(rules.Fails); err != nil { // this search has seen its scenario fail, as a known bug
+					return err
+				}
+			}
 			if !s.needsRecheck(f, mayPass) {
 				continue
 			}

@@ -32,7 +32,7 @@ type search struct {
 	refiner  *refine.Refiner
 	jobs     jobs
 	aside    asides
-	held     atomic.Bool // the workers are to wait until their failing runs have been examined
+	paused   atomic.Bool // the workers are to wait until their failing runs have been examined
 	pending  *pending
 	harmless int        // pending inputs that are not the cause of anything
 	events   chan event // from the workers and the observer

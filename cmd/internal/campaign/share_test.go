@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -19,7 +20,7 @@ func TestExaminingShare(t *testing.T) {
 	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), meter.New()
 	s.tally = newTally(nil, 1)
 	s.Known = known.Bugs{{Cause: &cause.Cause{Evidence: otherBug{}}}}
-	by := &triage.Triage{Folder: new(folder.Folder), Known: s.Known}
+	by := &triage.Triage{Engine: engines.Bytes, Folder: new(folder.Folder), Known: s.Known}
 	by.Target.SetMeter(m)
 	s.refiner = refine.New(by, refine.Config{})
 	s.refiner.Start()
@@ -42,8 +43,8 @@ func TestExaminingShare(t *testing.T) {
 		searching.Close(test.searched)
 		examining.Close(test.examined)
 		s.holdWorkers()
-		if examines := s.nextJob() >= 0; examines != test.examines || s.held.Load() != examines || len(s.jobs.waiting) != 3 {
-			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.held.Load(), len(s.jobs.waiting))
+		if examines := s.nextJob() >= 0; examines != test.examines || s.paused.Load() != examines || len(s.jobs.waiting) != 3 {
+			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.paused.Load(), len(s.jobs.waiting))
 		}
 	}
 

@@ -85,7 +85,7 @@ func (s *search) clear(c triage.Suspect) {
 
 // index returns the index in found of the failure with this key, or -1.
 func (s *search) index(key string) int {
-	return slices.IndexFunc(s.found, func(f *folder.Failure) bool { return f.HasKey(key) })
+	return slices.IndexFunc(s.found, func(f *folder.Failure) bool { return f.Key == key })
 }
 
 // dropSuspects drops the waiting suspects after an interrupt. A suspect that ended its

@@ -69,7 +69,7 @@ func (w *worker) run(ctx context.Context) error {
 func (w *worker) runProcess(ctx context.Context, restarts int) (over bool, err error) {
 	var says farewell
 	end, err := w.Target.Search(ctx, w.wire(restarts), process.Watcher{
-		Counters: w.cover.Counters, Halted: w.halted, Hold: w.held.Load,
+		Counters: w.cover.Counters, Halted: w.halted, Hold: w.paused.Load,
 		Receive: func(m wire.Message) { w.receive(m, &says) },
 	})
 	if err != nil {

@@ -2,7 +2,7 @@
 // their reports in cmd/internal/report, or for flaky tests in cmd/internal/flake/format.
 //
 //	clean      ijongo clean
-//	closure    saves and replays the scenarios of a goal, for ijongo cmin -goal
+//	savedgoal  saves and replays the scenarios of a goal, for ijongo cmin -goal
 //	container  the docker command that is printed on a host without the simulator
 //	explain    ijongo explain
 //	fuzzing    ijongo fuzz

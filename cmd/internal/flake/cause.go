@@ -101,10 +101,10 @@ func (t *Test) probe(ctx context.Context, failure Failure, maxDelay time.Duratio
 	for n := 0; n < probeRuns && left > 0; n++ {
 		seed = t.quietSeed(seed)
 		var recipe Recipe
-		if n%2 == 1 && len(spots) > 0 && maxDelay >= shortestHold {
+		if n%2 == 1 && len(spots) > 0 && maxDelay >= shortestDelay {
 			r := rand.New(rand.NewPCG(seed, 3))
 			s := spots[r.IntN(len(spots))]
-			length := max(maxDelay>>(2*r.IntN(4)), shortestHold).Truncate(time.Microsecond)
+			length := max(maxDelay>>(2*r.IntN(4)), shortestDelay).Truncate(time.Microsecond)
 			recipe = Recipe{{Spot: s.Name, Visit: 1 + r.Uint32N(max(s.Visits, 1)), For: length}}
 		}
 		r, err := t.seed(ctx, seed, recipe)

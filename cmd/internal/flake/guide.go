@@ -9,12 +9,12 @@ import (
 
 // A guide chooses the recipes of a test. A seed disturbs where the test spends its time, and
 // hardly ever the statement that runs once. So every second run also holds a goroutine at
-// a spot where few were held yet. If few runs come to that spot, it takes the seed and the
+// a spot where few were delayed yet. If few runs come to that spot, it takes the seed and the
 // recipe of one that did:
 //
 //	seed 3                  a reads the flag, and closes
-//	seed 3, a is held       b comes to the line that handles "still open"
-//	seed 3, both are held   both close
+//	seed 3, a is delayed       b comes to the line that handles "still open"
+//	seed 3, both are delayed   both close
 type guide struct {
 	spots   []known
 	index   map[uint32]int32 // by name
@@ -42,8 +42,8 @@ const (
 	rivals    = 8   // spots that compete for a hold
 	mostAhead = 256 // runs of a test that may be under way
 
-	shortestHold = 16 * time.Microsecond
-	holdOctaves  = 15 // up to 262 ms, as the delays of a seed
+	shortestDelay = 16 * time.Microsecond
+	delayOctaves  = 15 // up to 262 ms, as the delays of a seed
 )
 
 // lessons is how many runs the guide learns from before run n. It is not all that are over, so
@@ -83,7 +83,7 @@ func (g *guide) next(n int, fresh uint64) (uint64, Recipe) {
 	}
 	s := g.pick(r)
 	s.holds++
-	hold := Hold{Spot: s.name, Visit: 1 + r.Uint32N(s.visits), For: shortestHold << r.IntN(holdOctaves)}
+	hold := Hold{Spot: s.name, Visit: 1 + r.Uint32N(s.visits), For: shortestDelay << r.IntN(delayOctaves)}
 	if 2*int(s.runs) > g.learned {
 		return fresh, Recipe{hold}
 	}
@@ -93,7 +93,7 @@ func (g *guide) next(n int, fresh uint64) (uint64, Recipe) {
 // learn takes up the spots of a run, unless its recipe has no room for another hold.
 func (g *guide) learn(r *rand.Rand, w *input) {
 	spots, room := w.spots, newSpots
-	if w.spots = nil; len(w.recipe) == maxHolds {
+	if w.spots = nil; len(w.recipe) == maxDelays {
 		return
 	}
 	r.Shuffle(len(spots), func(i, j int) { spots[i], spots[j] = spots[j], spots[i] })

@@ -21,7 +21,7 @@ func follow(atOnce int, spots func(World) []Spot) (worlds []World) {
 	return worlds
 }
 
-// chain is a test that comes to spot 2 only if it is held at 1, and to 3 if it is held at 2 as well.
+// chain is a test that comes to spot 2 only if it is delayed at 1, and to 3 if it is delayed at 2 as well.
 func chain(w World) []Spot {
 	spots := []Spot{{Name: 1, Visits: 1}}
 	for _, h := range w.Recipe {
@@ -55,7 +55,7 @@ func TestARecipeGoesOnFromTheOneThatCameToItsSpot(t *testing.T) {
 	}
 }
 
-func TestHoldsGoToEachSpotAndMostlyToChangedOnes(t *testing.T) {
+func TestDelaysGoToEachSpotAndMostlyToChangedOnes(t *testing.T) {
 	n := holds(follow(1, func(World) []Spot {
 		return []Spot{{Name: 1, Visits: 1e6}, {Name: 2, Visits: 1}, {Name: 3, Visits: 1, Changed: true}}
 	}))

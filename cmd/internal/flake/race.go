@@ -15,15 +15,15 @@ import (
 type move struct {
 	listFrom time.Duration // the time from which the report lists strides
 	listRoom int           // how many it lists
-	held     int           // the stride that is moved
-	length   time.Duration // how long its goroutine is held
+	delayed  int           // the stride that is moved
+	length   time.Duration // how long its goroutine is delayed
 	before   int           // the stride before which it runs; 0 is the end of the hold
 	varied   int           // the stride at which the clock skips, and the world's Fork takes place
 	skip     time.Duration // the time that the clock skips
 }
 
 func (m move) String() string {
-	return fmt.Sprintf("%d.%d.%d.%d.%d.%d.%d", m.listFrom, m.listRoom, m.held, m.length, m.before, m.varied, m.skip)
+	return fmt.Sprintf("%d.%d.%d.%d.%d.%d.%d", m.listFrom, m.listRoom, m.delayed, m.length, m.before, m.varied, m.skip)
 }
 
 const (
@@ -130,7 +130,7 @@ func (d *duel) race(focus, late time.Duration) []Frame {
 	tried := map[move]bool{}
 	for _, s := range d.candidates(focus) {
 		for _, length := range lengths {
-			hold := func(s *Turn) move { return move{held: s.Number, length: length} }
+			hold := func(s *Turn) move { return move{delayed: s.Number, length: length} }
 			saves := func(s *Turn) bool { return d.passed(d.play(hold(s), nil)) }
 			if tried[hold(s)] || !saves(s) {
 				continue
@@ -166,7 +166,7 @@ func (d *duel) candidates(focus time.Duration) []*Turn {
 	return slices.Concat(rounds[:]...)
 }
 
-// rival returns the statement for which a held stride has to wait, or the zero Frame.
+// rival returns the statement for which a delayed stride has to wait, or the zero Frame.
 func (d *duel) rival(first *Turn, m move) Frame {
 	listing := m
 	listing.listFrom, listing.listRoom = first.At, mostStrides
@@ -189,7 +189,7 @@ func (d *duel) rival(first *Turn, m move) Frame {
 	return d.where(second)
 }
 
-// decides reports whether the test fails with the held stride just before its rival, and passes with it just
+// decides reports whether the test fails with the delayed stride just before its rival, and passes with it just
 // after. That also makes the stride later by a gap, and may change what is drawn. Controls rule out both.
 func (d *duel) decides(m move, rival int, gap time.Duration) bool {
 	order := func(before int, skip time.Duration, fork *Fork) *Run {

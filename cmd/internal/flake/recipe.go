@@ -30,8 +30,8 @@ func (h Hold) String() string {
 // A Recipe lists delays to inject in addition to those of the seed.
 type Recipe []Hold
 
-// maxHolds matches the simulator's, in _std/runtime/sim_spot.go.
-const maxHolds = 8
+// maxDelays matches the simulator's, in _std/runtime/sim_spot.go.
+const maxDelays = 8
 
 // String is the holds, separated by commas.
 func (r Recipe) String() string {
@@ -51,8 +51,8 @@ func (r *Recipe) Set(text string) error {
 		}
 		*r = append(*r, h)
 	}
-	if len(*r) > maxHolds {
-		return fmt.Errorf("%d delays (at most %d)", len(*r), maxHolds)
+	if len(*r) > maxDelays {
+		return fmt.Errorf("%d delays (at most %d)", len(*r), maxDelays)
 	}
 	return nil
 }

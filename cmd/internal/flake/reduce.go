@@ -121,9 +121,9 @@ func (r *reduction) shorten(ctx context.Context) error {
 	for _, d := range r.failing.Disturbances {
 		fails = max(fails, d.For)
 	}
-	for fails > shortestHold && fails-passes > fails/16 {
+	for fails > shortestDelay && fails-passes > fails/16 {
 		w := r.failing.World
-		w.DelayCap = shortestHold
+		w.DelayCap = shortestDelay
 		if passes > 0 { // the geometric mean, as delays span four orders of magnitude
 			w.DelayCap = time.Duration(math.Sqrt(float64(passes) * float64(fails))).Round(time.Microsecond)
 		}

@@ -239,12 +239,8 @@ func causeRemarks(d *doc.Document, f *folder.Failure) {
 	if f.Cause != nil {
 		remark(d, "needs", f.Cause.Text)
 	}
-	for _, s := range f.Symptoms {
-		remark(d, "also", fmt.Sprintf("%s (%s)", s.Key, near(filepath.Dir(f.Dir), s.Name)))
-	}
-	if f.LikeKnown != "" {
-		remark(d, "note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to ignore both, add %s)",
-			f.LikeKnown, quote.Shell("-known", PathArg(f.ScenarioPath()))))
+	for _, note := range f.Notes {
+		remark(d, "note", note)
 	}
 	if f.Foreign != "" {
 		remark(d, "note", fmt.Sprintf("it needs the faults of a known scenario, but the known scenario never does this: %s (if it is the same bug, add %s)",

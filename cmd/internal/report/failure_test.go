@@ -17,7 +17,7 @@ import (
 func TestRestsOnOneSeed(t *testing.T) {
 	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
 		o := &Search{Target: &target.Target{Package: &build.Package{}}}
-		in, err := repro.ParseReport("ijongo scenario 1\nat 1s: kill a for 1s\n" + rate)
+		in, err := repro.ParseReport("ijongo scenario 3 for a cluster\nat 1s: kill a for 1s\n" + rate)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,7 +30,7 @@ func TestRestsOnOneSeed(t *testing.T) {
 
 func TestStepsAfterTheFailure(t *testing.T) {
 	o := &Search{Target: &target.Target{Package: &build.Package{}}}
-	in, err := repro.ParseReport("ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n")
+	in, err := repro.ParseReport("ijongo scenario 3 for a cluster\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/command/closure"
+	"github.com/ijongo/ijongo/cmd/internal/command/savedgoal"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -12,7 +12,7 @@ import (
 )
 
 // Shortest names the saved scenario of each suspicion, and lists its steps if they are few.
-func Shortest(suspicions []closure.Shortest) string {
+func Shortest(suspicions []savedgoal.Shortest) string {
 	return doc.Text(func(d *doc.Document) {
 		for _, s := range suspicions {
 			d.Line("%s passes %d of %s of %s in %s", near(s.Path), s.Passed, plural.Of(s.Of, "stage"), s.Suspicion, plural.Of(len(s.Steps), "step"))
@@ -29,7 +29,7 @@ func KnownCounts(pattern string) string {
 }
 
 // Goal says which bins the saved scenarios of a goal still hit. The flags are those that a replay needs.
-func Goal(result *closure.Result, keepBins float64, flags []string) string {
+func Goal(result *savedgoal.Result, keepBins float64, flags []string) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("goal %s: %d of %s hit, in %s of %s", result.Goal, result.Hit(),
 			plural.Of(result.Bins, "saved bin"), plural.Of(result.Runs, "run"), plural.Of(result.Scenarios, "scenario"))

@@ -32,7 +32,7 @@ func TestRelease(t *testing.T) {
 }
 
 func TestNeighborsAreNotCountedAsSeeds(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 2\nwhen elected: kill it\nexpect lost\nfails 100 of 100\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for nodes\nwhen elected: kill it\nexpect lost\nfails 100 of 100\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

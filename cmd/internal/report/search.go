@@ -15,8 +15,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
@@ -157,7 +157,7 @@ func (o *Search) Account(r *campaign.Result) string {
 		title += more
 	}
 	o.Target.Logf("%s:", title)
-	return account.Of(&r.Progress).Short()
+	return summary.Of(&r.Progress).Short()
 }
 
 // Comment returns the result of a search as a comment for a pull request.
@@ -179,7 +179,7 @@ func (o *Search) Comment(r *campaign.Result) (text string, err error) {
 			err = cmp.Or(err, o.postedFailure(d, f, origin.Origin{}))
 		}
 		addAnswers(d, &r.Progress, o.Target.Dir, len(r.Found) > 0 && !o.KeepGoing)
-		tested := account.Of(&r.Progress)
+		tested := summary.Of(&r.Progress)
 		d.Line("What the search has tested:")
 		d.Quote(tested.Short())
 		if long := tested.Long(); long != tested.Short() {
@@ -216,5 +216,5 @@ func (o *Search) AccountCommand(r *campaign.Result) string {
 	if r.Account == nil { // afl-fuzz keeps none
 		command = Command("status", PathArg(o.Target.Dir))
 	}
-	return doc.Text(func(d *doc.Document) { d.Field("account", "%s", doc.Verbatim(command)) })
+	return doc.Text(func(d *doc.Document) { d.Field("summary", "%s", doc.Verbatim(command)) })
 }

@@ -34,7 +34,7 @@ func Finding(f *folder.Failure, sources *source.Finder) string {
 		for _, section := range e.Style().Finding {
 			o.addSection(d, f, section)
 		}
-		d.Field("file", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.SymptomOf != "", ", a symptom of %s", f.SymptomOf))
+		d.Field("file", "%s, %s", near(fileOf(f)), f.Length())
 	})
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/engine"
 	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/table"
@@ -85,7 +85,7 @@ func resultRows(d *doc.Document, s *folder.Status) {
 	for _, line := range noteLines(p.Workloads, p.Runs) {
 		d.Row("  note\t%s", line)
 	}
-	for _, line := range account.Workloads(p.Workloads) {
+	for _, line := range summary.Workloads(p.Workloads) {
 		d.WrappedRow("operations", line)
 	}
 }
@@ -116,7 +116,7 @@ func engineRows(d *doc.Document, p *progress.Progress) {
 		return
 	}
 	if p.Steering != nil && !p.Steering.IgnoresStates() {
-		d.Row("  steering\t%s", account.Injections(p.Steering))
+		d.Row("  steering\t%s", summary.Injections(p.Steering))
 	}
 	d.WrappedRow("best", orNone(best(p)...))
 	if !p.Random && hasChannels(p.Steering) { // or no channel and no arm has had its turn
@@ -138,13 +138,12 @@ func orNone(items ...string) string { return cmp.Or(strings.Join(items, ", "), "
 
 // Failures lists failures by what they violate.
 func Failures(failures []*folder.Failure) string {
-	distinct := ordered.Filter(failures, func(f *folder.Failure) bool { return f.SymptomOf == "" })
-	n := len(Current(distinct))
+	n := len(Current(failures))
 	byKey := func(a, b *folder.Failure) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))
 	}
 	return doc.Text(func(d *doc.Document) {
-		d.Line("  failures     %d%s", n, doc.If(n < len(distinct), ", and %d fixed", len(distinct)-n))
+		d.Line("  failures     %d%s", n, doc.If(n < len(failures), ", and %d fixed", len(failures)-n))
 		for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
 			rest := slices.DeleteFunc([]string{near(fileOf(f)), f.FoundIn.String(), causeOf(f)}, func(s string) bool { return s == "" })
 			d.Row("    %s\t%s\t%s\t%s\t%s", f.Ending, f.Key, f.Record().Words(), f.Length(), strings.Join(rest, "  "))
@@ -155,8 +154,6 @@ func Failures(failures []*folder.Failure) string {
 // causeOf returns a few words that tell a failure from others of its key, or "".
 func causeOf(f *folder.Failure) string {
 	switch {
-	case f.SymptomOf != "":
-		return "a symptom of " + f.SymptomOf
 	case f.Cause != nil:
 		return "needs: " + f.Cause.Text
 	}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
-	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/report/summary"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -138,7 +138,7 @@ func Account(s *folder.Status) string {
 	a := s.Progress.Account
 	return doc.Text(func(d *doc.Document) {
 		d.Line("%s: %v of CPU time", campaignName(s), roughly(a.CPU))
-		d.Draw("%s", doc.Verbatim(account.Of(s.Progress).Long()))
+		d.Draw("%s", doc.Verbatim(summary.Of(s.Progress).Long()))
 		partTable(d, "TASK\tCPU\tSHARE", a.Tasks, nil)
 		partTable(d, "PHASE\tCPU\tSHARE", a.Phases, nil)
 		partTable(d, "KIND OF RUN\tCPU\tSHARE\tRUNS\tEACH\tFINDS", a.Kinds, s.Progress.Arms)

@@ -14,7 +14,7 @@ import (
 const noDrawnRun = "the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"
 
 // DescribeGuesses names the states that ijongo has guessed for a harness of nodes, and says how to keep them.
-func DescribeGuesses(t *target.Target, guesses *manifest.StandIns) {
+func DescribeGuesses(t *target.Target, guesses *manifest.Guesses) {
 	if len(guesses.Suggested) > 0 {
 		t.Logf("no annotation names a state, so these are guessed: %s", strings.Join(guesses.Suggested, ", "))
 		t.Logf("your first annotation replaces the guesses; to keep and edit them: %s",

@@ -18,7 +18,7 @@ func Why(why *advice.Why, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Sources = sources
 		if why.Nodes {
-			strikeTable(d, why)
+			injectionTable(d, why)
 			addNeeds(d, why)
 			return
 		}
@@ -41,10 +41,10 @@ func visits(n float64) string {
 	return fmt.Sprintf("%.0f", n)
 }
 
-// strikeTable adds a row for each annotation of a harness of nodes. A strike is a fault or an operation that the search
+// injectionTable adds a row for each annotation of a harness of nodes. A strike is a fault or an operation that the search
 // injects when a node visits a state of the annotation.
-func strikeTable(d *doc.Document, why *advice.Why) {
-	d.Row("ANNOTATION\tSTATES\tSTRIKES\tLED TO\tCOST\tPOSITION\tADVICE")
+func injectionTable(d *doc.Document, why *advice.Why) {
+	d.Row("ANNOTATION\tSTATES\tINJECTED\tLED TO\tCOST\tPOSITION\tADVICE")
 	for _, y := range why.Yields {
 		pos := cmp.Or(y.Pos, "-")
 		if wire.IsGuessed(pos) {
@@ -84,7 +84,7 @@ func addNeeds(d *doc.Document, why *advice.Why) {
 	}
 	allTested := !slices.ContainsFunc(why.Needs, func(n advice.Need) bool { return n.Untested != "" })
 	if others > 0 && allTested {
-		d.Line("%.0f %% of the steps followed strikes at %s that no failure is known to need.", 100*share, plural.Of(others, "annotation"))
+		d.Line("%.0f %% of the steps followed injections at %s that no failure is known to need.", 100*share, plural.Of(others, "annotation"))
 	}
 }
 

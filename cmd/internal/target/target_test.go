@@ -143,7 +143,7 @@ func TestOpenScenario(t *testing.T) {
 		{"cluster/s.scenario", "test FuzzD", `no fuzz function "FuzzD" in m/cluster`},
 		{"cluster/s.scenario", "annotations a.ijon", `annotations "a.ijon": no such regular file`},
 	} {
-		f, err := judge.ParseScenario(filepath.Join(root, c.path), []byte("ijongo scenario 1\n"+c.lines+"\n"))
+		f, err := judge.ParseScenario(filepath.Join(root, c.path), []byte("ijongo scenario 3 for a cluster\n"+c.lines+"\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -264,7 +264,7 @@ func TestScenarioOutsideAModule(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"a.scenario", "below/a.scenario"} {
-		f, err := judge.ParseScenario(filepath.Join(outside, name), []byte("ijongo scenario 1\n"))
+		f, err := judge.ParseScenario(filepath.Join(outside, name), []byte("ijongo scenario 3 for a cluster\n"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -22,8 +22,8 @@ func (em *Emitter) injectedFiles(manifest []byte) []module.Source {
 	all.Changed, all.Declares, all.Dictionary = em.Aimer.ChangedCounters(), em.Declares, em.WordList.Words.Words
 	all.Sites, all.NumSites, all.Harness, all.Servers = probe.EncodeSites(em.Siter.Sites), len(em.Siter.Sites), em.Harness, em.ServerPaths()
 	all.Names, all.Limits = em.WordList.Constants.Names(), em.WordList.Constants.Limits()
-	if em.Siter.StandsIn {
-		all.StandIns = em.Siter.Entries
+	if em.Siter.Guesses {
+		all.Guesses = em.Siter.Entries
 	}
 	if !em.Config.KnowsBinaries() || len(em.Config.Programs) == 0 {
 		return []module.Source{{Name: "injected.go", Data: injectedFile("", all, pkgs)}}

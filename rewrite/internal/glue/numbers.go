@@ -17,7 +17,7 @@ import (
 // A Table has numbers of the program that a package uses.
 type Table struct {
 	Symbol string // for the linker
-	Type   string // of its elements, in package ijon
+	Type   string // of its elements, in package probe
 	Values []int
 	Index  map[string]int // by the key of an element
 

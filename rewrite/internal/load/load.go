@@ -56,7 +56,7 @@ func (c *Config) typed(ctx context.Context, sel *selection, willChange bool) ([]
 	return slices.Concat(roots, rest), k, k.Check(ctx)
 }
 
-// checked are the packages of a selection with their types. A second plan for stand-ins uses them again.
+// checked are the packages of a selection with their types. A second plan for guesses uses them again.
 type checked struct {
 	Selection *selection
 	List      []*packages.Package

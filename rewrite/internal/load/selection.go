@@ -301,8 +301,8 @@ func linkedWithNodes(loaded []*packages.Package) map[*packages.Package]bool {
 // Touches reports whether a change is in what a package compiles or embeds. The set may be nil.
 func Touches(set *change.Set, p *packages.Package) bool { return set.Touches(p.Dir, p.EmbedPatterns) }
 
-// usersOfChange returns the paths of the packages that may use a changed declaration. It leaves out the modules in the module
-// cache that have no such declaration themselves, because they would take long to build.
+// usersOfChange returns the paths of the packages that may use a changed declaration. It leaves out the modules in the
+// module cache that have no such declaration themselves, because they would take long to build.
 func usersOfChange(set *change.Set, loaded []*packages.Package) map[string]bool {
 	modules := map[string]bool{}
 	users := Dependents(loaded, func(p *packages.Package) bool {

@@ -98,7 +98,8 @@ func (prog *Code) Annotatable() []*Package {
 	return all
 }
 
-// Library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented yet.
+// Library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented
+// yet.
 func (prog *Code) Library() []*Package {
 	return slices.Concat(prog.Servers(), prog.testedDependencies())
 }

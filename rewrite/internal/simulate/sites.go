@@ -26,9 +26,9 @@ import (
 type Siter struct {
 	*load.Code
 
-	Sites    []probe.Site
-	Entries  int  // how many of the first are entries of functions, which may guide a search without annotations
-	StandsIn bool // they do
+	Sites   []probe.Site
+	Entries int  // how many of the first are entries of functions, which may guide a search without annotations
+	Guesses bool // they guide it
 }
 
 // A spot is a place in a file.
@@ -42,14 +42,14 @@ type spot struct {
 type twins struct {
 	function string
 	spots    []spot
-	standsIn bool
+	isGuess  bool
 }
 
-// rank orders twins: the entries that may stand in for annotations are numbered first, and plain
+// rank orders twins: the entries that may become guessed states are numbered first, and plain
 // statements are left out first if there are too many.
 func (t twins) rank() int {
 	switch {
-	case t.standsIn:
+	case t.isGuess:
 		return 0
 	case slices.ContainsFunc(t.spots, func(s spot) bool { return s.Kind != probe.SiteStatement }):
 		return 1
@@ -77,11 +77,11 @@ func (st *Siter) PlanSites() error {
 		return cmp.Or(st.ByImports(p, q), cmp.Compare(p.ForTest, q.ForTest), cmp.Compare(p.ID, q.ID))
 	})
 	for _, p := range pkgs {
-		st.addSeries(p, "entries", ordered.Filter(of[p], func(t twins) bool { return t.standsIn }))
+		st.addSeries(p, "entries", ordered.Filter(of[p], func(t twins) bool { return t.isGuess }))
 	}
 	st.Entries = len(st.Sites)
 	for _, p := range pkgs {
-		st.addSeries(p, "sites", ordered.Filter(of[p], func(t twins) bool { return !t.standsIn }))
+		st.addSeries(p, "sites", ordered.Filter(of[p], func(t twins) bool { return !t.isGuess }))
 	}
 	// A text alone comes before the same with an ordinal, which would pass for it.
 	for _, s := range slices.SortedStableFunc(slices.Values(st.Config.Places), ordered.By(func(a scenario.State) int { return len(a.Value) })) {
@@ -175,7 +175,7 @@ func (st *Siter) defaultSites(p *load.Package) (all []twins) {
 				}
 				if _, known := index[key]; !known {
 					index[key] = len(all)
-					all = append(all, twins{function: load.Qualified(p.PkgPath, name), standsIn: s.Text == "" && st.mayStandIn(p, d)})
+					all = append(all, twins{function: load.Qualified(p.PkgPath, name), isGuess: s.Text == "" && st.mayGuess(p, d)})
 				}
 				all[index[key]].spots = append(all[index[key]].spots, s)
 			}
@@ -288,8 +288,8 @@ func (st *Siter) restoreSites(p *load.Package, series string) {
 	}
 }
 
-// mayStandIn reports whether the entry of a function may be a step of a protocol.
-func (st *Siter) mayStandIn(p *load.Package, d ast.Decl) bool {
+// mayGuess reports whether the entry of a function may be a step of a protocol.
+func (st *Siter) mayGuess(p *load.Package, d ast.Decl) bool {
 	fn, ok := d.(*ast.FuncDecl)
 	isLibrary := slices.Contains(st.Sited, p) && !st.Serving[p.PkgPath] && !load.IsUsersOwn(p.Module)
 	isHarness := p.ForTest != "" || len(st.Config.Programs) > 0 && st.Order[p.ID] == 0 // its edits must not renumber a Program

@@ -23,6 +23,7 @@
 //
 //	isolation  checks a history of transactions
 //	logline    finds the line of a log that says why a server has ended
+//	migrate    computes the key under which an earlier release has stored a failure
 //	timeline   reads the output of a run as records
 //
 // These search:

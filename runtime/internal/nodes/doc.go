@@ -2,6 +2,7 @@
 // package nodes: instances of a library in one process, with a simulated network, clock and disk.
 //
 //	course       describes a run as a list of events, and converts it to and from a scenario
+//	migrate      gives a stored scenario the rules under which it was saved
 //	environment  plays a course, with all that lies outside a node
 //	network      has the links, their messages and their faults
 //	clock        has the clocks and the timers

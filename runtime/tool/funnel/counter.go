@@ -90,8 +90,8 @@ func (t *tally) mark(item *probe.Item, marks []mark) {
 		}
 	}
 	for i, stage := range item.Stages() {
-		for held, miss := range stage.Missed {
-			marks[miss.Bin] = mark{of: t, depth: Passing(i) + Depth(1+held)}
+		for met, miss := range stage.Missed {
+			marks[miss.Bin] = mark{of: t, depth: Passing(i) + Depth(1+met)}
 		}
 		if item.IsSuspicion() {
 			marks[stage.Passed] = mark{of: t, depth: Passing(i + 1)}

@@ -83,8 +83,8 @@ func (s *byteMutator) ready(input []byte) []byte {
 
 // changes are those to an input that has bytes: the ones of AFL++'s havoc
 // (Fioraldi, Maier, Eißfeldt, Heuse, "AFL++", WOOT 2020).
-func (s *byteMutator) changes(v Vocabulary) []mutator {
-	return v.use([]mutator{
+func (s *byteMutator) changes(v Vocabulary) []mutation {
+	return v.use([]mutation{
 		{"flip", 3, s.flip},
 		{"byte", 4, s.overwrite},
 		{"add", 3, s.add},
@@ -99,7 +99,7 @@ func (s *byteMutator) changes(v Vocabulary) []mutator {
 		{"number", 1, s.number},
 		{"splice", 1, s.splice},
 		{"cross", 1, s.cross},
-	}, s.words, mutator{"operands", 2, s.operands}, mutator{"token", 1, s.token})
+	}, s.words, mutation{"operands", 2, s.operands}, mutation{"token", 1, s.token})
 }
 
 // block is a block of n bytes, mostly a small one.

@@ -1,6 +1,6 @@
 //go:build go1.27
 
-// Package mutate generates fresh inputs, continuations and mutants. It knows the
+// Package mutate generates fresh inputs, continuations and variants. It knows the
 // layout that a harness declares, but nothing of feedback, and does not decide what to
 // run.
 //
@@ -9,7 +9,7 @@
 // (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012). Other inputs are
 // plain bytes.
 //
-// A mutant stacks one to sixteen mutations. A schedule is mutated within an event or
+// A variant stacks one to sixteen mutations. A schedule is mutated within an event or
 // by whole events, which are inserted, deleted, repeated, swapped, moved or appended.
 // A window or the tail of another schedule may be spliced in, usually a window that
 // ends where that schedule found something new. If the harness declares what its
@@ -18,7 +18,7 @@
 // or the last record are zero.
 //
 // For comparing annotations (cmp, dist, strdist, sometimes), the parent's run records
-// both operands, and mutants substitute one for the other: REDQUEEN's input-to-state
+// both operands, and variants substitute one for the other: REDQUEEN's input-to-state
 // correspondence (NDSS 2019).
 //
 // Constants that the code compares against, and words of the user's dictionary,

@@ -9,8 +9,8 @@ import (
 )
 
 // changes are those to a schedule that has events.
-func (s *scheduler) changes(v Vocabulary) []mutator {
-	list := []mutator{
+func (s *scheduler) changes(v Vocabulary) []mutation {
+	list := []mutation{
 		{"field", 2, s.changeField},
 		{"adjust", 1, s.adjustField},
 		{"event", 1, s.changeEvent},
@@ -25,9 +25,9 @@ func (s *scheduler) changes(v Vocabulary) []mutator {
 		{"extend", 1, s.regrow},
 	}
 	if s.header > 0 {
-		list = append(list, mutator{"header", 1, s.changeHeader})
+		list = append(list, mutation{"header", 1, s.changeHeader})
 	}
-	return v.use(list, s.words, mutator{"operands", 1, s.operands}, mutator{"token", 1, s.token})
+	return v.use(list, s.words, mutation{"operands", 1, s.operands}, mutation{"token", 1, s.token})
 }
 
 // window is a window of events, mostly a small one.

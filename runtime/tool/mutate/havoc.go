@@ -8,36 +8,36 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A mutator is one way of changing an input, in the buffer that it is given.
-type mutator struct {
+// A mutation is one way of changing an input, in the buffer that it is given.
+type mutation struct {
 	name   string
 	weight int // how often it is drawn
 	change func(input []byte) []byte
 }
 
-// havoc makes mutants by several changes on top of each other, and counts what
-// mutants with each of them have found.
+// havoc makes variants by several changes on top of each other, and counts what
+// variants with each of them have found.
 type havoc struct {
-	rng      *RNG
-	mutators []mutator
-	total    int       // weight
-	brought  []brought // by each mutator
-	used     uint      // mask of the mutators of the mutant in hand; 0 if it is no mutant
+	rng       *RNG
+	mutations []mutation
+	total     int       // weight
+	brought   []brought // by each mutation
+	used      uint      // mask of the mutations of the variant in hand; 0 if it is no variant
 
-	parent, other *Parent // of the mutant in hand
+	parent, other *Parent // of the variant in hand
 	exchange      exchange
 }
 
-// brought is the runs of mutants and how many of them were finds.
+// brought is the runs of variants and how many of them were finds.
 type brought struct{ execs, finds uint64 }
 
-// maxChanges bounds the changes of one mutant.
+// maxChanges bounds the changes of one variant.
 const maxChanges = 16
 
-// begin takes the mutators; there are at most as many as bits in a word.
-func (h *havoc) begin(mutators []mutator) {
-	h.mutators, h.brought, h.total = mutators, make([]brought, len(mutators)), 0
-	for _, m := range mutators {
+// begin takes the mutations; there are at most as many as bits in a word.
+func (h *havoc) begin(mutations []mutation) {
+	h.mutations, h.brought, h.total = mutations, make([]brought, len(mutations)), 0
+	for _, m := range mutations {
 		h.total += m.weight
 	}
 }
@@ -49,14 +49,14 @@ func (h *havoc) stack(input []byte, parent, other *Parent, ready func([]byte) []
 	for n := 1 << h.rng.Intn(bits.Len(maxChanges)); n > 0; n-- {
 		i := h.draw()
 		h.used |= 1 << i
-		input = h.mutators[i].change(ready(input))
+		input = h.mutations[i].change(ready(input))
 	}
 	return input
 }
 
 func (h *havoc) draw() int {
 	n := h.rng.Intn(h.total)
-	for i, m := range h.mutators {
+	for i, m := range h.mutations {
 		if n -= m.weight; n < 0 {
 			return i
 		}
@@ -64,7 +64,7 @@ func (h *havoc) draw() int {
 	return 0
 }
 
-// Credit counts a run of the mutant in hand, for all that have made it.
+// Credit counts a run of the variant in hand, for all that have made it.
 func (h *havoc) Credit(found bool) {
 	for mask := h.used; mask != 0; mask &= mask - 1 {
 		b := &h.brought[bits.TrailingZeros(mask)]
@@ -75,22 +75,22 @@ func (h *havoc) Credit(found bool) {
 	}
 }
 
-// AppendNames appends the names of the mutators that have made the mutant in
+// AppendNames appends the names of the mutations that have made the variant in
 // hand, each once.
 func (h *havoc) AppendNames(to []byte) []byte {
 	for mask := h.used; mask != 0; mask &= mask - 1 {
 		if mask != h.used {
 			to = append(to, '+')
 		}
-		to = append(to, h.mutators[bits.TrailingZeros(mask)].name...)
+		to = append(to, h.mutations[bits.TrailingZeros(mask)].name...)
 	}
 	return to
 }
 
-// Mixture is the mutators and what each has brought.
+// Mixture is the mutations and what each has brought.
 func (h *havoc) Mixture() []wire.Arm {
-	list := make([]wire.Arm, len(h.mutators))
-	for i, m := range h.mutators {
+	list := make([]wire.Arm, len(h.mutations))
+	for i, m := range h.mutations {
 		b := h.brought[i]
 		list[i] = wire.Arm{Name: m.name, Share: float64(m.weight) / float64(h.total), Execs: b.execs, Finds: b.finds}
 	}

@@ -34,9 +34,9 @@ type Maker interface {
 	Mutate(input []byte, parent, other *Parent) []byte
 	// Credit counts a run of the input that was made last.
 	Credit(found bool)
-	// AppendNames appends how the mutant in hand was made; nothing if there is none.
+	// AppendNames appends how the variant in hand was made; nothing if there is none.
 	AppendNames(to []byte) []byte
-	// Mixture is the mutators and what each has brought.
+	// Mixture is the mutations and what each has brought.
 	Mixture() []wire.Arm
 	// Units is the size of input.
 	Units(input []byte) int

@@ -78,7 +78,7 @@ func TestLongerInputsAreCut(t *testing.T) {
 	}
 }
 
-// TestScheduleMutationsAreEventAligned looks for every record of a mutant in
+// TestScheduleMutationsAreEventAligned looks for every record of a variant in
 // its parents: the events that a change does not name are there unshifted.
 func TestScheduleMutationsAreEventAligned(t *testing.T) {
 	s := newScheduler(NewRNG(testseed.Of(2), 0, 0), testLayout, 4000, Vocabulary{})
@@ -93,7 +93,7 @@ func TestScheduleMutationsAreEventAligned(t *testing.T) {
 	most := map[string]int{ // unknown events
 		"field": 1, "adjust": 1, "event": 1, "insert": 1, "retarget": 100, "extend": BurstMax,
 	}
-	for _, m := range s.mutators {
+	for _, m := range s.mutations {
 		for range 300 {
 			child := m.change(append(make([]byte, 0, 4000), parent.Data...))
 			fresh := 0
@@ -214,11 +214,11 @@ func BenchmarkMutate(b *testing.B) {
 				m.Credit(false)
 			}
 		})
-		for _, mutator := range havocOf(m).mutators {
-			b.Run(name+"/"+mutator.name, func(b *testing.B) {
+		for _, mutation := range havocOf(m).mutations {
+			b.Run(name+"/"+mutation.name, func(b *testing.B) {
 				b.ReportAllocs()
 				for i := 0; i < b.N; i++ {
-					buf = mutator.change(append(buf[:0], parent.Data...))
+					buf = mutation.change(append(buf[:0], parent.Data...))
 				}
 			})
 		}
@@ -276,7 +276,7 @@ func TestRetargetRenamesNodes(t *testing.T) {
 	}
 }
 
-// TestRetargetIsAlikeInAWindow looks for mutants in which a node is another one
+// TestRetargetIsAlikeInAWindow looks for variants in which a node is another one
 // throughout.
 func TestRetargetIsAlikeInAWindow(t *testing.T) {
 	s := newScheduler(NewRNG(testseed.Of(6), 0, 0), nodesLayout, 1000, Vocabulary{})
@@ -300,7 +300,7 @@ func TestRetargetIsAlikeInAWindow(t *testing.T) {
 		}
 	}
 	if wholly == 0 {
-		t.Error("no mutant in which node 2 is where node 0 was")
+		t.Error("no variant in which node 2 is where node 0 was")
 	}
 }
 

@@ -4,7 +4,7 @@ package mutate
 
 import "github.com/ijongo/ijongo/runtime/tool/probe"
 
-// A Parent is an input to make mutants from, and what its run has shown that helps to
+// A Parent is an input to make variants from, and what its run has shown that helps to
 // change it.
 type Parent struct {
 	Data  []byte

@@ -34,7 +34,7 @@ func (v Vocabulary) upTo(n int) [][]byte {
 
 // use adds to changes those with operands, and with words that fit into what is
 // changed, where there are any.
-func (v Vocabulary) use(changes []mutator, fitting [][]byte, operands, token mutator) []mutator {
+func (v Vocabulary) use(changes []mutation, fitting [][]byte, operands, token mutation) []mutation {
 	if v.Operands {
 		changes = append(changes, operands)
 	}

@@ -4,6 +4,7 @@ package probe_test
 
 import (
 	"encoding/binary"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -85,10 +86,11 @@ var injected = Injected{
 func buildCounts(t *testing.T) (exe string) {
 	t.Helper()
 	dir := t.TempDir()
+	const root = "../../" // of the module
 	var sources []string
-	for _, pattern := range []string{"*.go", "tool/afl/*.go", "tool/ordered/*.go",
+	for _, pattern := range []string{"tool/probe/*.go", "tool/afl/*.go", "tool/ordered/*.go",
 		"internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
-		found, err := filepath.Glob(pattern)
+		found, err := fs.Glob(os.DirFS(root), pattern)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -99,8 +101,8 @@ func buildCounts(t *testing.T) (exe string) {
 		"main.go": countsMain,
 	}
 	for _, name := range sources {
-		if !strings.HasSuffix(name, "_test.go") && name != "files.go" {
-			files["runtime/"+name] = string(read(t, name))
+		if !strings.HasSuffix(name, "_test.go") {
+			files["runtime/"+name] = string(read(t, root+name))
 		}
 	}
 	files["runtime/injected/injected.go"] = countsInjected

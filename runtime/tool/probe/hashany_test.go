@@ -67,7 +67,7 @@ func TestTimelineShowsValuesWithoutTheirMethods(t *testing.T) {
 			SetTuple(id, HashAny(Hash, v))
 		}
 	})
-	want := []string{"nil", "int8(3)", "uint(4)", `string("x")`, "bool(true)", fmt.Sprintf("ijon.shy#%04x", uint16(HashAny(Hash, shy{})))}
+	want := []string{"nil", "int8(3)", "uint(4)", `string("x")`, "bool(true)", fmt.Sprintf("probe.shy#%04x", uint16(HashAny(Hash, shy{})))}
 	for i, line := range lines {
 		if line != "    ijon set shown by kind: "+want[i] {
 			t.Errorf("%s, want %s", line, want[i])

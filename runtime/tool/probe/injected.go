@@ -24,12 +24,12 @@ type Injected struct {
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
 	Suspicions  []Suspicion  // the sequences of places
-	Guessed     bool         // the groups stand in for annotations
+	Guessed     bool         // the groups are guessed states
 	Dictionary  []string     // the constants that the code compares with
 
 	Sites    string   // from EncodeSites
 	NumSites int      // in that
-	StandIns int      // so many of them are entries that stand in for annotations
+	Guesses  int      // so many of them are entries that are guessed states
 	Harness  []string // the packages of the harness's own code
 	Servers  []string // those of the code under test
 

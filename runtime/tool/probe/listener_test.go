@@ -14,7 +14,7 @@ func listen(t testing.TB) (heard *int) {
 	heard = new(int)
 	var latest uint64
 	l := &Listener{
-		Kinds: VisitPlace | VisitHeld | VisitAgreement | VisitValue | VisitRecord | VisitBin, Tuples: true, Serial: true,
+		Kinds: VisitPlace | VisitTrue | VisitAgreement | VisitValue | VisitRecord | VisitBin, Tuples: true, Serial: true,
 		Visit: func(Visit) { *heard++ },
 		IsRepeat: func(_ int, sample uint64) bool {
 			isRepeat := sample == latest
@@ -53,7 +53,7 @@ func TestOrderOfVisits(t *testing.T) {
 		{Kind: VisitRecord, ID: visitedMax, By: 7, Value: 4},
 		{Kind: VisitAgreement, ID: agree, By: 7, Value: 43},
 		{Kind: VisitModifier, ID: action, Value: 44},
-		{Kind: VisitHeld, ID: always}, {Kind: VisitNearMiss, ID: always, Value: farthest + 1 - 5},
+		{Kind: VisitTrue, ID: always}, {Kind: VisitNearMiss, ID: always, Value: farthest + 1 - 5},
 		{Kind: VisitAntecedent, ID: late, By: 7},
 		bin("visited.role", 0), bin("visited.role", 1), bin("visited.change", 0),
 	}

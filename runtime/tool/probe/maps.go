@@ -60,7 +60,7 @@ var maps = [NumMaps]interface {
 }
 
 // memory is what annotations remember from event to event.
-var memory = [...]part{&held, &insts, &overflow, &matcher}
+var memory = [...]part{&latest, &insts, &overflow, &matcher}
 
 // A list is an append-only list that many goroutines may append to. Reading and
 // clearing a map that has a list of what was touched costs no more than that. An

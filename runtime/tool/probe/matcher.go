@@ -179,7 +179,7 @@ func (u use) advance(p *Passage) (_ Advance, isNews bool) {
 	s := &u.steps[u.stage]
 	a := Advance{Suspicion: u.index, Stage: u.stage, Bin: s.bin}
 	conditions := len(s.Where) + s.guard + len(s.Parts)
-	held, least := -1, uint64(0) // of the attempt that gets furthest
+	met, least := -1, uint64(0) // of the attempt that gets furthest
 	for _, list := range s.waiting.offered(p) {
 		for i := range list {
 			from := &list[i]
@@ -187,8 +187,8 @@ func (u use) advance(p *Passage) (_ Advance, isNews bool) {
 				continue
 			}
 			n, margin := s.test(p, &from.kept, s.guard)
-			if n > held || n == held && margin < least {
-				held, least = n, margin
+			if n > met || n == met && margin < least {
+				met, least = n, margin
 			}
 			if margin == 0 {
 				a.Rank = max(a.Rank, u.pass(from, p))
@@ -196,17 +196,17 @@ func (u use) advance(p *Passage) (_ Advance, isNews bool) {
 		}
 	}
 	switch {
-	case held < 0:
+	case met < 0:
 		return a, false
 	case least == 0:
 		u.count(s.bin)
 		return a, true
 	}
-	u.count(s.bin + 1 + uint32(held))
+	u.count(s.bin + 1 + uint32(met))
 	if p.Repeats > 0 && u.counted {
-		atomic.AddUint64(&hits[s.bin+1+uint32(held)], uint64(p.Repeats))
+		atomic.AddUint64(&hits[s.bin+1+uint32(met)], uint64(p.Repeats))
 	}
-	a.Distance = uint64(conditions-held-1)*Conjunct + least
+	a.Distance = uint64(conditions-met-1)*Conjunct + least
 	if s.nearest != 0 && a.Distance >= s.nearest {
 		return a, false
 	}
@@ -221,7 +221,7 @@ func (u use) isSameMoment(a *attempt, p *Passage) bool {
 
 // test returns how many conditions of the stage hold before the first that does not, and the margin of that one. The
 // margin is 0 if all hold. Guard is the number of parts in the clause if of the place.
-func (s *Stage) test(p *Passage, kept *[MaxKept]uint64, guard int) (held int, margin uint64) {
+func (s *Stage) test(p *Passage, kept *[MaxKept]uint64, guard int) (met int, margin uint64) {
 	for i := range s.Where {
 		if s.Where[i].value(p, kept) == 0 {
 			return i, NoMargin
@@ -230,13 +230,13 @@ func (s *Stage) test(p *Passage, kept *[MaxKept]uint64, guard int) (held int, ma
 	if p.Missed != 0 {
 		return len(s.Where) + int(p.Missed) - 1, max(uint64(p.Margin), 1)
 	}
-	held = len(s.Where) + guard
+	met = len(s.Where) + guard
 	for i := range s.Parts {
 		if margin := s.Parts[i].margin(p, kept); margin != 0 {
-			return held + i, margin
+			return met + i, margin
 		}
 	}
-	return held + len(s.Parts), 0
+	return met + len(s.Parts), 0
 }
 
 // pass lets a copy of an attempt wait for the next stage. It returns the rank of the stage's max or min.

@@ -237,7 +237,7 @@ func Always(id ID, ok bool) {
 	if !ok {
 		alwaysFailed(id)
 	} else if counting {
-		wasTrue(id, VisitHeld)
+		wasTrue(id, VisitTrue)
 	}
 }
 

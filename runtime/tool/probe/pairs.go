@@ -60,16 +60,16 @@ func (p *pairMap) note(a ID, va, vb uint64) {
 	}
 }
 
-// held is what each set annotation holds now, of which pairs are made.
-var held heldValues
+// latest is what each set annotation holds now, of which pairs are made.
+var latest latestValues
 
-type heldValues struct {
+type latestValues struct {
 	value   [maxIDs]atomic.Uint64 // hash of the annotation and its value; 0 if there is none
 	changed [maxIDs]atomic.Bool   // whether that was in this event
 	touched list                  // annotations
 }
 
-func (h *heldValues) clear() {
+func (h *latestValues) clear() {
 	for id := range h.touched.all {
 		h.value[id].Store(0)
 		h.changed[id].Store(false)
@@ -77,14 +77,14 @@ func (h *heldValues) clear() {
 	h.touched.empty()
 }
 
-func (h *heldValues) save(to []uint64) []uint64 {
+func (h *latestValues) save(to []uint64) []uint64 {
 	for id := range h.touched.all {
 		to = append(to, id, h.value[id].Load(), bitOf(h.changed[id].Load()))
 	}
 	return to
 }
 
-func (h *heldValues) load(from []uint64) {
+func (h *latestValues) load(from []uint64) {
 	for ; len(from) > 0; from = from[3:] {
 		id := from[0]
 		h.touched.add(id)
@@ -96,13 +96,13 @@ func (h *heldValues) load(from []uint64) {
 // hold is situation that remembers the value, for pairs.
 func hold(id ID, hash uint64) {
 	v := mix(fold(hash, uint64(id))) | 1
-	if held.value[id].Load() == v {
+	if latest.value[id].Load() == v {
 		return
 	}
-	if held.value[id].Swap(v) == 0 {
-		held.touched.add(uint64(id))
+	if latest.value[id].Swap(v) == 0 {
+		latest.touched.add(uint64(id))
 	}
-	held.changed[id].Store(true)
+	latest.changed[id].Store(true)
 	situation(id, hash)
 }
 
@@ -114,21 +114,21 @@ var pairing = true
 func (Run) NotePairs(on bool) { pairing = on }
 
 // pairUp notes the pairs that the values changed in this event form with all
-// values that are held. Called by Step and at the end of a run, while other
+// values that are latest. Called by Step and at the end of a run, while other
 // goroutines may hold new values.
 func pairUp() {
 	if !pairing {
 		return
 	}
-	for a := range held.touched.all {
-		if !held.changed[a].Load() {
+	for a := range latest.touched.all {
+		if !latest.changed[a].Load() {
 			continue
 		}
-		held.changed[a].Store(false)
-		va := held.value[a].Load()
-		for b := range held.touched.all {
+		latest.changed[a].Store(false)
+		va := latest.value[a].Load()
+		for b := range latest.touched.all {
 			if b != a {
-				pairs.note(ID(a), va, held.value[b].Load())
+				pairs.note(ID(a), va, latest.value[b].Load())
 			}
 		}
 	}

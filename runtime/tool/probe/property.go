@@ -10,8 +10,8 @@ import (
 // propertyBin is the first bin of each annotation that is a property.
 var propertyBin [maxIDs]uint32
 
-// propertyBins are the bins of a property. For all kinds a hit of the first one
-// means that the property was true.
+// propertyBins are the bins of a property. A hit of the first one means that its condition was true, or that its place
+// was reached.
 func propertyBins(v Verb) []Bin {
 	switch v {
 	case VerbCover, VerbReachable:

@@ -93,10 +93,10 @@ func NumSites() int { return injected.NumSites }
 // as a stack trace has it.
 const FuncPrefix = "func "
 
-// Functions returns the names of the functions whose entries stand in for annotations, by the
+// Functions returns the names of the functions whose entries are guessed states, by the
 // number of their site. There are none if the program has annotations.
 func Functions() (names []string) {
-	for _, s := range Sites()[:injected.StandIns] {
+	for _, s := range Sites()[:injected.Guesses] {
 		names = append(names, FuncPrefix+s.Func)
 	}
 	return names

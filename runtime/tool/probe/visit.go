@@ -21,7 +21,7 @@ const (
 	VisitRecord                           // a max or its like has improved; Value is the rank, and higher is better
 	VisitBin                              // a bin of a group; Value is its number in the program
 	VisitNeverBin                         // likewise, for a bin of a point or cross whose hit violates a check
-	VisitHeld                             // an always that holds
+	VisitTrue                             // an always that is true
 	VisitAgreement                        // an agree that holds; Value is the hash of its tuple
 	VisitNearMiss                         // a property is closer than ever to changing; Value is the rank
 	VisitAntecedent                       // an eventually has opened an obligation

@@ -20,7 +20,7 @@ type NamedVisit struct {
 }
 
 // NamedKinds are the kinds of visit for which a scenario of a cluster can wait.
-const NamedKinds = VisitPlace | VisitHeld | VisitValue | VisitRecord | VisitBin | VisitNeverBin | VisitNearMiss | VisitAntecedent
+const NamedKinds = VisitPlace | VisitTrue | VisitValue | VisitRecord | VisitBin | VisitNeverBin | VisitNearMiss | VisitAntecedent
 
 // Named returns the texts of a visit, and false for a bin that is just for information. Call it during the visit.
 // A set, inc or state has a value only if some listener has asked for Texts.

@@ -21,7 +21,7 @@ func TestParseCallers(t *testing.T) {
 		"syscall fsync in f line 7":        "2:30: want the distance from the first line",
 	} {
 		step := "when " + trigger + ": kill it"
-		switch s, err := Parse([]byte("ijongo scenario 1\n" + step)); {
+		switch s, err := Parse([]byte("ijongo scenario 3 for a cluster\n" + step)); {
 		case err != nil && (want == "" || !strings.HasPrefix(err.Error(), want)), err == nil && want != "":
 			t.Errorf("%s: error %v, want %q", step, err, want)
 		case err == nil && s.Steps[0].String() != step:

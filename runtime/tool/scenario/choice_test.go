@@ -8,7 +8,7 @@ import (
 )
 
 func TestChoices(t *testing.T) {
-	const text = `ijongo scenario 1
+	const text = `ijongo scenario 3 for a cluster
 seed 0
 set compression = s2
 set "log level" = ""
@@ -43,7 +43,7 @@ func TestWrongChoices(t *testing.T) {
 		"at 1s: do put k=1, value=2 on a": `2:18: want "on", found ","`,
 		"at 1s: do put k1 on a":           `2:15: want "on", found "k1" (write, for example: do compact keep=3 on a)`,
 	} {
-		if _, err := Parse([]byte("ijongo scenario 1\n" + line)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Parse([]byte("ijongo scenario 3 for a cluster\n" + line)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", line, err, want)
 		}
 	}

@@ -5,7 +5,7 @@
 //
 // A scenario is the faults and operations of one run of a cluster, as text:
 //
-//	ijongo scenario 1
+//	ijongo scenario 3 for a cluster
 //	test FuzzServers
 //	seed 4711
 //
@@ -17,7 +17,7 @@
 // or for an annotated state, and then injects a fault or calls an operation. The language is
 // described in docs/reference/scenarios.md in the repository.
 //
-// Version 2 is for a harness of package nodes. Its steps need no cue, and can act on single messages, as
+// A scenario "for nodes" is for a harness of package nodes. Its steps need no cue, and can act on single messages, as
 // "deliver a to b" does. Its triggers name only annotations.
 //
 // This package checks only the syntax. Packages cluster and nodes check the names against a harness and

@@ -98,22 +98,22 @@ func (p *parser) effect(s *Step) bool {
 	return true
 }
 
-// recordRules says what the records of a failing run mean, for each version.
+// recordRules says what the records of a failing run mean, for each engine.
 var recordRules = [...]struct {
 	rejection       string // the clause of a request that has got an error
 	errorIsDecided  bool   // the code under test has chosen that error, so it is no timeout and no broken connection
 	waitsForEffects bool   // a step waits until it can have its recorded effects, so that they need little luck
 }{
-	Version:      {rejection: "got an error", waitsForEffects: true},
-	NodesVersion: {rejection: "was rejected", errorIsDecided: true},
+	ForCluster: {rejection: "got an error", waitsForEffects: true},
+	ForNodes:   {rejection: "was rejected", errorIsDecided: true},
 }
 
 // Rejection returns the words for a request that has got an error.
-func (s *Scenario) Rejection() string { return recordRules[s.version()].rejection }
+func (s *Scenario) Rejection() string { return recordRules[s.Engine].rejection }
 
 // ErrorIsDecided reports whether a request gets an error only if the code under test rejects it. Otherwise a fault of
 // the scenario is enough for that.
-func (s *Scenario) ErrorIsDecided() bool { return recordRules[s.version()].errorIsDecided }
+func (s *Scenario) ErrorIsDecided() bool { return recordRules[s.Engine].errorIsDecided }
 
 // rejection reads the clause of [Scenario.Rejection], and reports whether there is one.
 func (p *parser) rejection(s *Step) bool {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestEffects(t *testing.T) {
-	const text = `ijongo scenario 1
+	const text = `ijongo scenario 3 for a cluster
 seed 0
 
 at 1s: partition a from b for 1m0s, outage, followed work, was ready, was felt, seed 7
@@ -44,7 +44,7 @@ func TestWrongEffects(t *testing.T) {
 		"at 1s: do x on a, suceeded":          `2:19: unknown word "suceeded" (did you mean`,
 		"ready -1s":                           "2:7: negative duration",
 	} {
-		if _, err := Parse([]byte("ijongo scenario 1\n" + line)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Parse([]byte("ijongo scenario 3 for a cluster\n" + line)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: error %v, want %q", line, err, want)
 		}
 	}

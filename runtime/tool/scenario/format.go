@@ -14,7 +14,7 @@ import (
 // Format returns the text of the scenario, which Parse reads back.
 func (s *Scenario) Format() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "%s %d\n", magic, s.version())
+	b.WriteString(s.Engine.FirstLine() + "\n")
 	b.WriteString(s.formatSettings(false))
 	if len(s.Steps) > 0 {
 		b.WriteByte('\n')
@@ -28,7 +28,7 @@ func (s *Scenario) Format() []byte {
 		if step.Rejected && step.Verb == Do {
 			b.WriteString(", " + s.Rejection())
 		}
-		if step.Seed != DefaultSeed(i) && !s.OfNodes {
+		if step.Seed != DefaultSeed(i) && !s.IsForNodes() {
 			fmt.Fprintf(&b, ", seed %d", step.Seed)
 		}
 		b.WriteByte('\n')

@@ -19,7 +19,7 @@ type setting struct {
 	key     string
 	example string
 	result  bool                           // it is written after the steps
-	version int                            // the only version that has it, or 0
+	only    *Engine                        // the only engine that has it, or nil
 	field   func(s *Scenario) any          // a *string, *[]string, *time.Duration, *Choices, or a value
 	check   func(text string) (err string) // of each string; may be nil
 }
@@ -44,26 +44,26 @@ var settings = []setting{
 	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) any { return &s.Build.Known }, check: checkRegexp},
 	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) any { return &s.Build.Env }, check: checkVariable},
 	{key: "unset", example: "unset KV_ENGINE KV_SYNC", field: func(s *Scenario) any { return (*names)(&s.Build.Unset) }},
-	{key: "date", version: Version, example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
+	{key: "date", only: new(ForCluster), example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
 	{key: "seed", example: "seed 4711", field: func(s *Scenario) any { return (*decimal)(&s.Seed) }},
-	{key: "think", version: Version, example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
-	{key: "clients", version: Version, example: "clients near steps", field: func(s *Scenario) any { return phrase{&s.NearSteps, "near steps"} }},
-	{key: "routing", version: Version, example: "routing sticky", field: func(s *Scenario) any { return toggle{&s.Sticky, "routing", "sticky"} }},
-	{key: "outages", version: Version, example: "outages quiet", field: func(s *Scenario) any { return toggle{&s.QuietOutages, "outages", "quiet"} }},
-	{key: "until", version: Version, example: "until 5s", field: func(s *Scenario) any { return &s.Until }},
-	{key: "timeout", version: Version, example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
-	{key: "watch", version: Version, example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
-	{key: "views", version: Version, example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
-	{key: "work", version: NodesVersion, example: "work 5ms", field: func(s *Scenario) any { return &s.Work }},
-	{key: "preempt", version: NodesVersion, example: "preempt 20%", field: func(s *Scenario) any { return preemptLine{s} }},
+	{key: "think", only: new(ForCluster), example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
+	{key: "clients", only: new(ForCluster), example: "clients near steps", field: func(s *Scenario) any { return phrase{&s.NearSteps, "near steps"} }},
+	{key: "routing", only: new(ForCluster), example: "routing sticky", field: func(s *Scenario) any { return toggle{&s.Sticky, "routing", "sticky"} }},
+	{key: "outages", only: new(ForCluster), example: "outages quiet", field: func(s *Scenario) any { return toggle{&s.QuietOutages, "outages", "quiet"} }},
+	{key: "until", only: new(ForCluster), example: "until 5s", field: func(s *Scenario) any { return &s.Until }},
+	{key: "timeout", only: new(ForCluster), example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
+	{key: "watch", only: new(ForCluster), example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
+	{key: "views", only: new(ForCluster), example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
+	{key: "work", only: new(ForNodes), example: "work 5ms", field: func(s *Scenario) any { return &s.Work }},
+	{key: "preempt", only: new(ForNodes), example: "preempt 20%", field: func(s *Scenario) any { return preemptLine{s} }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
-	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return withoutLine{&s.Without} }},
+	{key: "without", only: new(ForNodes), example: "without c", field: func(s *Scenario) any { return withoutLine{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
 	{key: "check", example: `check "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Check }},
-	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
+	{key: "needs", only: new(ForNodes), example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
 	{key: "ready", example: "ready 120ms", result: true, field: func(s *Scenario) any { return &s.Ready }},
-	{key: "saw", version: NodesVersion, example: "saw MsgApp wal", result: true, field: func(s *Scenario) any { return (*names)(&s.Saw) }},
-	{key: "stages", version: NodesVersion, example: "stages 3 of 3 of votesTwice", result: true, field: func(s *Scenario) any { return stagesLine{s} }},
+	{key: "saw", only: new(ForNodes), example: "saw MsgApp wal", result: true, field: func(s *Scenario) any { return (*names)(&s.Saw) }},
+	{key: "stages", only: new(ForNodes), example: "stages 3 of 3 of votesTwice", result: true, field: func(s *Scenario) any { return stagesLine{s} }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) any { return rate{s} }},
@@ -71,8 +71,8 @@ var settings = []setting{
 	{key: "digest", example: "digest 9c1185a5c5e9fc54", result: true, field: func(s *Scenario) any { return digest{s} }},
 }
 
-// suits reports whether the version of a scenario has the setting.
-func (k *setting) suits(s *Scenario) bool { return k.version == 0 || k.version == s.version() }
+// suits reports whether the engine of a scenario has the setting.
+func (k *setting) suits(s *Scenario) bool { return k.only == nil || *k.only == s.Engine }
 
 // repeats reports whether a scenario may have several lines of the setting.
 func (k *setting) repeats() bool {

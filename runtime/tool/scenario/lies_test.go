@@ -20,7 +20,7 @@ func TestMistakesInLies(t *testing.T) {
 		"omit Cert in Vote from c to a for 1s":             `2:31: only a lie in every message has a duration`,
 		"replay Vote from c to a":                          `2:8: want "latest", found "Vote"`,
 	} {
-		if _, err := Parse([]byte("ijongo scenario 2\n" + step)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Parse([]byte("ijongo scenario 3 for nodes\n" + step)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", step, err, want)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/nemesis"
 )
 
-// This file parses the steps of version 2 of the language, which is for a harness of nodes. A step consists of an
+// This file parses the steps of a scenario for nodes. A step consists of an
 // optional cue that says when it happens, an action, and clauses that each follow a comma:
 //
 //	after 1s: powercut a for 2s, losing tail, before 2nd send
@@ -96,11 +96,11 @@ type Call struct {
 
 var callNames = []string{"write", "sync", "send"}
 
-// failWrongVersion reports an error for a word that belongs to the other version of the language. The text instead
+// failWrongEngine reports an error for a word that belongs to the other engine. The text instead
 // tells the user what to write.
-func (p *parser) failWrongVersion(at Pos, word, instead string) { p.fail(at, p.foreign, word, instead) }
+func (p *parser) failWrongEngine(at Pos, word, instead string) { p.fail(at, p.foreign, word, instead) }
 
-// nodeStep reads a step of version 2.
+// nodeStep reads a step of nodes.
 func (p *parser) nodeStep(s *Step) {
 	p.nodeCue(s)
 	p.action(&s.Action)
@@ -126,7 +126,7 @@ func (p *parser) nodeCue(s *Step) {
 	const example = "after 1s: kill a for 1s"
 	switch p.word() {
 	case "from":
-		p.failWrongVersion(s.Pos, "a window", "write, for example: "+triggerExample)
+		p.failWrongEngine(s.Pos, "a window", "write, for example: "+triggerExample)
 	case "when":
 		p.nodeTrigger(s)
 	case "at", "after":
@@ -148,12 +148,12 @@ func (p *parser) nodeTrigger(s *Step) {
 	p.take("when")
 	word := p.word()
 	if _, isClusterTrigger := stateWords[word]; isClusterTrigger { // such as "func" or "syscall"
-		p.failWrongVersion(p.pos(), "the trigger "+word, "write the name of an annotation")
+		p.failWrongEngine(p.pos(), "the trigger "+word, "write the name of an annotation")
 	}
 	s.When = p.trigger()
 	p.expect(":", triggerExample)
 	if p.word() == "after" {
-		p.failWrongVersion(p.pos(), "a delay after a trigger", "end this step with wait, and begin the next step with after")
+		p.failWrongEngine(p.pos(), "a delay after a trigger", "end this step with wait, and begin the next step with after")
 	}
 	p.triggered = true
 }
@@ -218,7 +218,7 @@ func (a Action) durationWord() string {
 	return a.Verb.move().Lasts
 }
 
-// checkNodeTarget refuses the next word unless it begins a target of version 2.
+// checkNodeTarget refuses the next word unless it begins a target of nodes.
 func (p *parser) checkNodeTarget(example string) {
 	word := p.word()
 	_, isTargetWord := targetWords[word]
@@ -226,7 +226,7 @@ func (p *parser) checkNodeTarget(example string) {
 	case word == "it" && !p.triggered:
 		p.fail(p.pos(), "it is the node of a trigger, and no trigger comes before it (write the name of a node, or for example: %s)", triggerExample)
 	case word == "peer" || word == "whoever":
-		p.failWrongVersion(p.pos(), "the target "+word, "write the name of a node")
+		p.failWrongEngine(p.pos(), "the target "+word, "write the name of a node")
 	case !isTargetWord && !p.atName():
 		p.missing("a node, it, peers or all", example)
 	}
@@ -244,7 +244,7 @@ func (p *parser) nodeClause(s *Step) {
 	case "before":
 		p.beforeCall(&s.Action)
 	case "seed", "outage":
-		p.failWrongVersion(p.pos(), word+" in a step", "end the line before the comma")
+		p.failWrongEngine(p.pos(), word+" in a step", "end the line before the comma")
 	default:
 		isEffect := p.effect(s) // reads a clause such as "was ready"
 		if !isEffect {

@@ -21,7 +21,7 @@ func (s *Scenario) IsShrunk() bool {
 // have the effects of all its steps, so each effect only has to come with some seed.
 func (s *Scenario) IsLoose() bool {
 	hasFailed := s.Seeds > 0 || s.Run != 0 && s.Expect != ""
-	return hasFailed && !s.IsShrunk() && !recordRules[s.version()].waitsForEffects
+	return hasFailed && !s.IsShrunk() && !recordRules[s.Engine].waitsForEffects
 }
 
 // HasRecord reports whether the step has a clause that describes the failing run, such as "was ready" or "met MsgApp".

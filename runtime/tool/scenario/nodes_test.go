@@ -19,7 +19,7 @@ func readFixture(t *testing.T, path string) *Scenario {
 		t.Fatal(err)
 	}
 	s := mustParse(t, string(text))
-	if got := string(s.Format()); got != string(text) {
+	if got := string(s.Format()); got != current(text) {
 		t.Errorf("%s is formatted as\n%s", path, got)
 	}
 	return s
@@ -60,7 +60,7 @@ func TestMistakesOfVersions(t *testing.T) {
 		"1\ndeliver a to b":                     "2:1: a step without a cue is only for nodes",
 		"1\nwithout a":                          "2:1: the line without is only for nodes",
 		"1\nat 1s: kill a, before send":         "2:16: before is only for nodes",
-		"2\nwipe a":                             "2:1: wipe is only for clusters of servers, and version 2 is for nodes (write one of wait, advance, deliver,",
+		"2\nwipe a":                             "2:1: wipe is only for clusters of servers, and this scenario is for nodes (write one of wait, advance, deliver,",
 		"2\nfrom 1s to 2s when rare on a: heal": "2:1: a window is only for clusters",
 		"2\nwhen syscall rename: kill it":       "2:6: the trigger syscall is only for clusters",
 		"2\nwhen x: after 1s, kill it":          "2:9: a delay after a trigger is only for clusters",

@@ -9,7 +9,7 @@ import (
 
 func TestLatePackets(t *testing.T) {
 	const step = "at 1s: slow a to b by 85ms for 1s, only 3rd packet, was felt, seed 7\n"
-	s := mustParse(t, "ijongo scenario 1\n"+step)
+	s := mustParse(t, "ijongo scenario 3 for a cluster\n"+step)
 	if s.Steps[0].Packet != 3 || !strings.HasSuffix(string(s.Format()), step) {
 		t.Errorf("read as %+v, and written as\n%s", s.Steps[0], s.Format())
 	}

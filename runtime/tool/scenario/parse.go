@@ -74,7 +74,7 @@ func Parse(text []byte) (*Scenario, error) {
 		}
 	}
 	if !p.begun {
-		return nil, Pos{1, 1}.Errorf("empty scenario (begin with %s %d)", magic, Version)
+		return nil, Pos{1, 1}.Errorf("empty scenario (begin with %s, or %v)", ForNodes.FirstLine(), ForCluster)
 	}
 	return p.s, nil
 }
@@ -85,27 +85,41 @@ func (p *parser) statement() {
 	switch {
 	case !p.begun:
 		p.first()
-	case word == "at" || word == "after" || word == "when" || word == "from", isVerb && p.s.OfNodes:
+	case word == "at" || word == "after" || word == "when" || word == "from", isVerb && p.s.IsForNodes():
 		p.step()
 	case isVerb:
-		p.failWrongVersion(p.pos(), "a step without a cue", "begin it with at, after, when or from")
+		p.failWrongEngine(p.pos(), "a step without a cue", "begin it with at, after, when or from")
 	default:
 		p.setting()
 	}
 }
 
 func (p *parser) first() {
-	const example = magic + " 1"
+	example := ForNodes.FirstLine()
 	p.begun = true
 	p.expect("ijongo", example)
 	p.expect("scenario", example)
 	at := p.pos()
-	v := p.number(10, example)
-	if v != Version && v != NodesVersion {
-		p.fail(at, "scenario of version %d (this ijongo reads versions %d and %d: install a later one)", v, Version, NodesVersion)
+	version := p.number(10, example)
+	switch implied, isImplied := impliedEngines[version]; {
+	case isImplied && p.word() == "for":
+		p.fail(at, "version %d names no engine (write %d in its place)", version, Version)
+	case isImplied:
+		p.s.Engine = implied
+	case version < Version:
+		p.fail(at, "there is no version %d (write: %s)", version, example)
+	case version > Version:
+		p.fail(at, "scenario of version %d (this ijongo reads versions 1 to %d: install a later one)", version, Version)
+	case !p.take("for"):
+		p.fail(p.pos(), "the first line names no engine (end it with %q or %q)", ForNodes, ForCluster)
+	case p.take("nodes"):
+		p.s.Engine = ForNodes
+	case p.take("a") && p.take("cluster"):
+		p.s.Engine = ForCluster
+	default:
+		p.fail(p.pos(), "unknown engine (end the line with %q or %q)", ForNodes, ForCluster)
 	}
-	p.s.OfNodes = v == NodesVersion
-	p.dialect = dialectOf(p.s.version())
+	p.dialect = dialectOf(p.s.Engine)
 	p.s.values = append(p.s.values, placedValue{at, "scenario", ""})
 }
 
@@ -121,7 +135,7 @@ func (p *parser) setting() {
 			continue
 		}
 		if !k.suits(p.s) {
-			p.failWrongVersion(at, "the line "+k.key, "delete it")
+			p.failWrongEngine(at, "the line "+k.key, "delete it")
 		}
 		if before := p.seen[k.key]; before != 0 && !k.repeats() {
 			p.fail(at, "a second %s (the first is in line %d: keep one)", k.key, before)
@@ -144,7 +158,7 @@ func (p *parser) step() {
 	p.s.Steps = append(p.s.Steps, s)
 }
 
-// clusterStep reads a step of version 1.
+// clusterStep reads a step of a cluster.
 func (p *parser) clusterStep(s *Step) {
 	p.cue(s)
 	p.expect(":", "at 1s: kill a for 1s")
@@ -171,7 +185,7 @@ func (p *parser) clusterStep(s *Step) {
 		more = p.take(",")
 	}
 	if more && p.word() == "before" {
-		p.failWrongVersion(p.pos(), "before", "write a trigger, such as: when syscall fsync")
+		p.failWrongEngine(p.pos(), "before", "write a trigger, such as: when syscall fsync")
 	}
 	if more {
 		const example = "at 1s: kill a, seed 7"
@@ -324,7 +338,7 @@ func (p *parser) state(example string) State {
 	case Annotation:
 		if s.Name = p.name("a state", example); p.take("=") {
 			s.Value = p.text("a value", example)
-		} else if p.s.OfNodes {
+		} else if p.s.IsForNodes() {
 			p.codeState(&s)
 		}
 	case Func:
@@ -341,7 +355,7 @@ func (p *parser) state(example string) State {
 }
 
 func (p *parser) target(example string) Target {
-	if p.s.OfNodes {
+	if p.s.IsForNodes() {
 		p.checkNodeTarget(example)
 	}
 	t := Target{Pos: p.pos(), Kind: targetWords[p.word()]}
@@ -351,7 +365,7 @@ func (p *parser) target(example string) Target {
 	case p.take("whoever"):
 		const example = "kill whoever role = Leader"
 		if t.Kind, t.State = Holder, p.state(example); t.State.Kind != Annotation || t.State.Value == "" {
-			p.fail(t.State.Pos, "only an annotation with a value can be held (write, for example: %s)", example)
+			p.fail(t.State.Pos, "only an annotation with a value lasts (write, for example: %s)", example)
 		}
 	default:
 		t.Kind = Named
@@ -378,7 +392,7 @@ func (p *parser) action(a *Action) {
 	}
 	if a.Verb.IsLie() {
 		p.lie(a)
-	} else if p.s.OfNodes {
+	} else if p.s.IsForNodes() {
 		p.whichMessages(a)
 	}
 	if !f.Bare {
@@ -396,8 +410,8 @@ func (p *parser) action(a *Action) {
 	}
 	switch a.For = Open; {
 	case !p.take(a.durationWord()):
-	case p.s.OfNodes && p.word() == "ever":
-		p.failWrongVersion(p.pos(), "for ever", "write, for example, the line: without a")
+	case p.s.IsForNodes() && p.word() == "ever":
+		p.failWrongEngine(p.pos(), "for ever", "write, for example, the line: without a")
 	case f.Has(fault.Permanent) && p.take("ever"):
 		a.For = Ever
 	default:
@@ -417,7 +431,7 @@ func (p *parser) verb() Verb {
 	choices := "one of " + strings.Join(words, ", ")
 	switch meant, near := lookUpVerb(spell.Nearest(word, words)); {
 	case known:
-		p.failWrongVersion(p.pos(), word, "write "+choices)
+		p.failWrongEngine(p.pos(), word, "write "+choices)
 	case near:
 		p.fail(p.pos(), "unknown action %q (did you mean %v? write, for example: %s)", shorten(word), meant, meant.move().Example)
 	default:

@@ -9,16 +9,13 @@ import (
 	"time"
 )
 
-// The versions of the format, in the first line of a file.
-const (
-	Version      = 1 // for a cluster
-	NodesVersion = 2 // for a harness of nodes
-)
+// Version is that of the format, in the first line of a file.
+const Version = 3
 
 // Limits of a scenario.
 const (
 	MaxSteps     = 401
-	MaxNodeSteps = 20000          // in version 2
+	MaxNodeSteps = 20000          // for nodes
 	MaxDuration  = 24 * time.Hour // of any one time in it
 	MaxSize      = 1 << 20        // of the text, in bytes
 )
@@ -28,7 +25,7 @@ const DefaultTimeout = 30 * time.Second
 
 // A Scenario is all that a run of a cluster or of nodes depends on, but for the code.
 type Scenario struct {
-	OfNodes bool   // it has version 2
+	Engine  Engine
 	Without Target // the nodes that stay away in the first phase of the recovery
 
 	// Work is the longest time that a sync or a restart of a node takes. With 0, nodes work in no time.
@@ -104,12 +101,8 @@ type Stages struct {
 // IsComplete reports whether the run has passed all stages of a suspicion.
 func (s Stages) IsComplete() bool { return s.Suspicion != "" && s.Passed == s.Of }
 
-func (s *Scenario) version() int {
-	if s.OfNodes {
-		return NodesVersion
-	}
-	return Version
-}
+// IsForNodes reports whether the scenario is for a harness of nodes.
+func (s *Scenario) IsForNodes() bool { return s.Engine == ForNodes }
 
 // TriggerTimeout returns how long a step waits for its trigger.
 func (s *Scenario) TriggerTimeout() time.Duration { return cmp.Or(s.Timeout, DefaultTimeout) }
@@ -131,7 +124,7 @@ func (s *Scenario) PosOf(key, value string) Pos {
 	return Pos{}
 }
 
-// Positions returns those of the lines set and without, and of the version. Their order does not depend on
+// Positions returns those of the lines set and without, and of the first line. Their order does not depend on
 // how the scenario is written.
 func (s *Scenario) Positions() (all []Pos) {
 	for _, c := range s.Set {
@@ -163,7 +156,7 @@ type Step struct {
 	// Relative, At after the step before it.
 	At       time.Duration
 	Relative bool
-	AtOnce   bool // the step has no cue, which only version 2 allows; it is also Relative
+	AtOnce   bool // the step has no cue, which only nodes allow; it is also Relative
 
 	When  *Trigger
 	Delay time.Duration // from the trigger to the action
@@ -233,7 +226,7 @@ type Action struct {
 	// LosingOf limits the loss to the files of one name, in which digits do not count.
 	Losing, LosingOf string
 
-	// Only in version 2:
+	// Only for nodes:
 	Everything bool   // Deliver and Lose take all messages that wait, and not only the first of each link
 	Every      string // Lose and Postpone take every message of this kind, for as long as they last
 	Before     Call   // for which a crash waits, while later steps go on

@@ -18,6 +18,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
+// current returns the text of a stored scenario with the first line of today's version.
+func current(text []byte) string {
+	return strings.NewReplacer(magic+" 1\n", ForCluster.FirstLine()+"\n", magic+" 2\n", ForNodes.FirstLine()+"\n").Replace(string(text))
+}
+
+func TestVersion3NamesItsEngine(t *testing.T) {
+	for file, want := range map[string]Engine{"version3-cluster.scenario": ForCluster, "version3-nodes.scenario": ForNodes} {
+		if s := readFixture(t, "testdata/"+file); s.Engine != want || len(s.Steps) != 2 {
+			t.Errorf("%s is %v, and has %d steps", file, s.Engine, len(s.Steps))
+		}
+	}
+}
+
 func fixture(t *testing.T) []byte {
 	text, err := os.ReadFile("testdata/version1.scenario")
 	if err != nil {
@@ -40,7 +53,7 @@ func TestDigest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := mustParse(t, string(text)); s.Digest != 0xc0ffee12345678 || string(s.Format()) != string(text) {
+	if s := mustParse(t, string(text)); s.Digest != 0xc0ffee12345678 || string(s.Format()) != current(text) {
 		t.Errorf("digest %x, and formatted as\n%s", s.Digest, s.Format())
 	}
 }
@@ -50,7 +63,7 @@ func TestLosing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := mustParse(t, string(text)); s.Steps[0].Losing != "all" || s.Steps[1].LosingOf != "MANIFEST-000004" || string(s.Format()) != string(text) {
+	if s := mustParse(t, string(text)); s.Steps[0].Losing != "all" || s.Steps[1].LosingOf != "MANIFEST-000004" || string(s.Format()) != current(text) {
 		t.Errorf("formatted as\n%s", s.Format())
 	}
 	for step, want := range map[string]string{
@@ -59,7 +72,7 @@ func TestLosing(t *testing.T) {
 		"at 1s: kill a, losing all":                             "only a power cut",
 		"from 1s to 2s when rare on a: powercut it, losing all": "without a window",
 	} {
-		if _, err := Parse([]byte("ijongo scenario 1\n" + step)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := Parse([]byte("ijongo scenario 3 for a cluster\n" + step)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error %v, want %q", step, err, want)
 		}
 	}
@@ -70,16 +83,16 @@ func TestLimit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := mustParse(t, string(text)); s.Limit != 150*time.Millisecond || string(s.Format()) != string(text) {
+	if s := mustParse(t, string(text)); s.Limit != 150*time.Millisecond || string(s.Format()) != current(text) {
 		t.Errorf("limit %v, and formatted as\n%s", s.Limit, s.Format())
 	}
 }
 
-// The fixture has every setting and every verb of version 1.
+// The fixture has every setting and every verb of a cluster.
 func TestVersion1(t *testing.T) {
 	text := string(fixture(t))
 	s := mustParse(t, text)
-	if got := string(s.Format()); got != text {
+	if got := string(s.Format()); got != current([]byte(text)) {
 		t.Errorf("formatted as\n%s", got)
 	}
 	verbs := map[Verb]bool{}
@@ -105,7 +118,7 @@ func TestVersion1(t *testing.T) {
 // Only the ijongo command decodes UTF-16. Plain go test has to refuse such a file, and must not overlook it.
 func TestUTF16IsListedAndRefused(t *testing.T) {
 	var wide []byte
-	for _, u := range utf16.Encode([]rune("\ufeffijongo scenario 2\r\ntest FuzzKV\r\n")) {
+	for _, u := range utf16.Encode([]rune("\ufeffijongo scenario 3 for nodes\r\ntest FuzzKV\r\n")) {
 		wide = append(wide, byte(u), byte(u>>8))
 	}
 	if _, err := Parse(wide); err == nil || !strings.Contains(err.Error(), "1:1: the text is UTF-16") {
@@ -135,7 +148,7 @@ func TestFilesAsEditorsSaveThem(t *testing.T) {
 		if !Is([]byte(variant)) {
 			t.Errorf("%s: not recognized", name)
 		}
-		if got := string(mustParse(t, variant).Format()); got != text {
+		if got := string(mustParse(t, variant).Format()); got != current([]byte(text)) {
 			t.Errorf("%s: read as\n%s", name, got)
 		}
 	}
@@ -156,7 +169,7 @@ func TestMistakes(t *testing.T) {
 		"at 1s: partition a":                     `2:19: want "from"`,
 		"at 1s: delay a by 1s":                   "2:8: only the goroutine of a trigger can be delayed",
 		"at 1s: drop a to b by 25":               "2:23: want a share from 0.2% to 100%",
-		"at 1s: kill whoever leads":              "2:21: only an annotation with a value can be held",
+		"at 1s: kill whoever leads":              "2:21: only an annotation with a value lasts",
 		"when x on it: kill it":                  "2:11: it and its peers need an earlier trigger",
 		"when x, 0th time: kill it":              "2:9: want a count",
 		"when x: join it":                        "2:9: who joins has to be known",
@@ -179,14 +192,18 @@ func TestMistakes(t *testing.T) {
 		"fails 3 of 2":                           "2:7: 3 of 2 seeds",
 		strings.Repeat("at 1s: wait\n", 402):     "403:1: too many steps",
 	} {
-		if _, err := Parse([]byte("ijongo scenario 1\n" + text)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Parse([]byte("ijongo scenario 3 for a cluster\n" + text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%.50s:\n got %v\nwant %s", text, err, want)
 		}
 	}
 	for text, want := range map[string]string{
-		"":                  "1:1: empty scenario",
-		"seed 1":            `1:1: want "ijongo"`,
-		"ijongo scenario 3": "1:17: scenario of version 3",
+		"":                              "1:1: empty scenario",
+		"seed 1":                        `1:1: want "ijongo"`,
+		"ijongo scenario 4 for nodes":   "1:17: scenario of version 4",
+		"ijongo scenario 3":             "1:18: the first line names no engine",
+		"ijongo scenario 3 for servers": "1:23: unknown engine",
+		"ijongo scenario 2 for nodes":   "1:17: version 2 names no engine (write 3",
+		"ijongo scenario 0":             "1:17: there is no version 0",
 	} {
 		if _, err := Parse([]byte(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)
@@ -197,7 +214,7 @@ func TestMistakes(t *testing.T) {
 func TestEveryLossSurvivesItsText(t *testing.T) {
 	for loss := 1; loss <= 256; loss++ {
 		a := Action{Verb: Drop, Target: Machines("a"), Other: Machines("b"), Loss: loss}
-		if got := mustParse(t, fmt.Sprint("ijongo scenario 1\nat 0s: ", a)).Steps[0].Loss; got != loss {
+		if got := mustParse(t, fmt.Sprint("ijongo scenario 3 for a cluster\nat 0s: ", a)).Steps[0].Loss; got != loss {
 			t.Errorf("%v is %d of 256, want %d", a, got, loss)
 		}
 	}
@@ -221,7 +238,7 @@ func TestDamagedFiles(t *testing.T) {
 }
 
 func ExampleParse() {
-	s, err := Parse([]byte(`ijongo scenario 1
+	s, err := Parse([]byte(`ijongo scenario 3 for a cluster
 when role becomes Leader, 2nd time: partition it from peers for 1200ms
 after 300ms: powercut peer for 1s`))
 	if err != nil {
@@ -248,7 +265,7 @@ func TestVerbsHaveTheirRows(t *testing.T) {
 		}
 	}
 	for v, m := range fault.Actions {
-		s, err := Parse([]byte("ijongo scenario 1\nwhen elected: " + m.Example))
+		s, err := Parse([]byte("ijongo scenario 3 for a cluster\nwhen elected: " + m.Example))
 		if err != nil {
 			t.Errorf("%s: %v", m.Example, err)
 		} else if a := s.Steps[0].Action; a.Verb != Verb(v) || a.String() != strings.ReplaceAll(m.Example, `"`, "") {
@@ -258,7 +275,7 @@ func TestVerbsHaveTheirRows(t *testing.T) {
 }
 
 func TestOutage(t *testing.T) {
-	const text = "ijongo scenario 1\nseed 0\n\nat 1s: kill outage for 2m0s, outage, seed 7\nwhen outage: after 1ms, pause it, outage\nat 5s: kill outage\n"
+	const text = "ijongo scenario 3 for a cluster\nseed 0\n\nat 1s: kill outage for 2m0s, outage, seed 7\nwhen outage: after 1ms, pause it, outage\nat 5s: kill outage\n"
 	s := mustParse(t, text)
 	if got := string(s.Format()); got != text || !s.Steps[0].Outage || !s.Steps[1].Outage || s.Steps[2].Outage {
 		t.Errorf("%+v, formatted as\n%s", s.Steps, got)
@@ -266,7 +283,7 @@ func TestOutage(t *testing.T) {
 }
 
 func TestNearSteps(t *testing.T) {
-	const text = "ijongo scenario 1\nseed 0\nthink 4ms\nclients near steps\n\nat 1s: kill clients\n"
+	const text = "ijongo scenario 3 for a cluster\nseed 0\nthink 4ms\nclients near steps\n\nat 1s: kill clients\n"
 	s := mustParse(t, text)
 	if got := string(s.Format()); got != text || !s.NearSteps {
 		t.Errorf("%+v, formatted as\n%s", s, got)
@@ -279,7 +296,7 @@ func TestStoredClients(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, err := Parse(text)
-	if err != nil || !s.Sticky || !s.QuietOutages || string(s.Format()) != string(text) {
+	if err != nil || !s.Sticky || !s.QuietOutages || string(s.Format()) != current(text) {
 		t.Errorf("got %+v, %v", s, err)
 	}
 }

@@ -47,7 +47,7 @@ func (v Verb) move() *fault.Action {
 	return &fault.Actions[v]
 }
 
-// clusterVerbs returns the verbs of version 1.
+// clusterVerbs returns the verbs of a cluster.
 func clusterVerbs() (all []Verb) {
 	for v := range fault.Actions {
 		all = append(all, Verb(v))
@@ -60,7 +60,7 @@ func wordsOf(verbs []Verb) []string {
 	return ordered.Map(verbs, Verb.String)
 }
 
-// lookUpVerb returns the verb of either version that a word stands for, and reports whether there is one.
+// lookUpVerb returns the verb of either engine that a word stands for, and reports whether there is one.
 func lookUpVerb(word string) (Verb, bool) {
 	for _, verbs := range [][]Verb{nodeVerbs, clusterVerbs()} {
 		for _, v := range verbs {

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	savedNodes = "ijongo scenario 2\ntest FuzzLog\nseed 319025\nwork 1us\n\n" +
+	savedNodes = "ijongo scenario 3 for nodes\ntest FuzzLog\nseed 319025\nwork 1us\n\n" +
 		"do write on a, was ready\npowercut a for 0s, was ready\ndo write on b, was rejected\n\n" +
 		"expect \"all nodes agree\"\ncheck \"all nodes agree\"\nfails 100 of 100\nrun fb97419306990759 go1.27.0 v0.1.0\n"
-	savedCluster = "ijongo scenario 1\ntest FuzzKV\nmachines a b\nseed 7\n\n" +
+	savedCluster = "ijongo scenario 3 for a cluster\ntest FuzzKV\nmachines a b\nseed 7\n\n" +
 		"at 1s: kill a for 1s, was ready\nafter 5ms: do add on a, got an error\n\n" +
 		"expect lost\nready 3ms\nfails 17 of 20\nrun e922bfb038e7e70b go1.27.0 v0.1.0\ndigest f276f095a2597fd6\n"
 )
@@ -69,8 +69,8 @@ func TestCutOffFilesOfEarlierReleases(t *testing.T) {
 		{"results deleted from a new file", string(FileText([]byte(steps))), ""},
 		{"line added to a new file", string(FileText([]byte(savedNodes))) + "needs ijongo test", ""},
 		{"only expect deleted", steps + "fails 3 of 4\n", ""},
-		{"written by hand", "ijongo scenario 2\ntest FuzzLog\nseed 1\n\ndo write on a", ""},
-		{"effects written by hand", "ijongo scenario 2\ndo write on a, succeeded\n", ""},
+		{"written by hand", "ijongo scenario 3 for nodes\ntest FuzzLog\nseed 1\n\ndo write on a", ""},
+		{"effects written by hand", "ijongo scenario 3 for nodes\ndo write on a, succeeded\n", ""},
 	} {
 		_, err := ParseFile("lost.scenario", []byte(test.text))
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
@@ -81,7 +81,7 @@ func TestCutOffFilesOfEarlierReleases(t *testing.T) {
 
 func TestOnlyRequestsAreRejected(t *testing.T) {
 	const want = `2:9: only a request can have the clause "was rejected"`
-	if _, err := Parse([]byte("ijongo scenario 2\nkill a, was rejected\n")); err == nil || !strings.HasPrefix(err.Error(), want) {
+	if _, err := Parse([]byte("ijongo scenario 3 for nodes\nkill a, was rejected\n")); err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }

@@ -21,7 +21,7 @@ func TestStoredExit(t *testing.T) {
 	}
 }
 
-// TestFormerKey has a failure that an earlier release has stored, or listed as known, by another key.
+// TestFormerKey has a failure that an earlier release has stored by another key. Patterns know only the key of today.
 func TestFormerKey(t *testing.T) {
 	const key, former = ExitCheck + ", a vote from a peer", ExitCheck + ", M vote from M peer"
 	o := &Outcome{Ending: Violated, Key: key, Former: former, Text: "violated: " + key + "\nb: exit 1"}
@@ -29,8 +29,8 @@ func TestFormerKey(t *testing.T) {
 		t.Error("it does not fail with exactly its two keys")
 	}
 	for which, want := range map[Which]bool{
-		{Known: "^violated: " + former}: false, {Known: "a vote"}: false, {Known: "lease"}: true,
-		{Sought: "M vote"}: true, {Sought: "lease"}: false,
+		{Known: "^violated: " + former}: true, {Known: "a vote"}: false, {Known: "lease"}: true,
+		{Sought: "M vote"}: false, {Sought: "lease"}: false,
 	} {
 		if selects, err := which.Selects(); err != nil || selects(o) != want {
 			t.Errorf("%+v: want %v; error: %v", which, want, err)

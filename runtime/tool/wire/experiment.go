@@ -41,9 +41,9 @@ type Experiment struct {
 	// If runs share a process, a Selective run is the first of its process. With Warm it follows a plain run.
 	Warm bool `json:",omitempty"`
 
-	// Held is a goroutine of Machine. Once it reaches a point or a system call in the window, it sleeps until the
+	// Delayed is a goroutine of Machine. Once it reaches a point or a system call in the window, it sleeps until the
 	// window ends.
-	Held uint32 `json:",omitempty"`
+	Delayed uint32 `json:",omitempty"`
 
 	// Salt changes all that is random from Step on, except what its power cut loses. With SaltAt it does so only
 	// from that later instant on.

@@ -25,7 +25,7 @@ type Layout struct {
 func (l *Layout) IsCluster() bool { return l.Scenarios }
 
 // IsNodes reports whether the target is a harness of package nodes. That is no cluster. It plays
-// bytes and scenarios of version 2, and converts bytes to a scenario; see Request.Read.
+// bytes and scenarios for nodes, and converts bytes to a scenario; see Request.Read.
 func (l *Layout) IsNodes() bool { return l.OfNodes }
 
 // Nodes is the number of nodes in a run, as one byte of its header says.

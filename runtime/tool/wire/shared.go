@@ -26,7 +26,7 @@ const maxLastBins = 1 << 14
 type sharedMemory struct {
 	execs, beats   atomic.Uint64 // runs begun in this process, and signs of progress within runs
 	running        atomic.Bool   // a run is in progress
-	held           atomic.Bool   // the campaign wants no further run to begin
+	paused         atomic.Bool   // the campaign wants no further run to begin
 	length, causes int64         // of input and ids
 	input          [MaxInput]byte
 	ids            [MaxCauses]probe.ID
@@ -146,11 +146,11 @@ func (s *Shared) Finish() {
 	}
 }
 
-// Hold asks the target to begin no further run of its search, or lets it go on.
-func (s *Shared) Hold(held bool) { s.held.Store(held) }
+// Pause asks the target to begin no further run of its search, or lets it go on.
+func (s *Shared) Pause(paused bool) { s.paused.Store(paused) }
 
-// Held reports whether the target is to wait.
-func (s *Shared) Held() bool { return s != nil && s.held.Load() }
+// Paused reports whether the target is to wait.
+func (s *Shared) Paused() bool { return s != nil && s.paused.Load() }
 
 // Execs returns the number of runs started. If it and Beats stop increasing while
 // Running reports true, the target hangs.

@@ -79,11 +79,11 @@ func (o *Outcome) own() *Outcome {
 	default:
 		return o
 	}
-	return &Outcome{Key: o.Key, Former: o.Former, Check: o.Check, Facts: o.Facts, Text: text + "\n" + o.Key}
+	return &Outcome{Key: o.Key, Check: o.Check, Facts: o.Facts, Text: text + "\n" + o.Key}
 }
 
 func (o *Outcome) matches(pattern *regexp.Regexp) bool {
-	if pattern.MatchString(o.Text) || o.Former != "" && pattern.MatchString(o.FormerText()) {
+	if pattern.MatchString(o.Text) {
 		return true
 	}
 	for _, line := range o.timelineForms() {
@@ -106,9 +106,6 @@ func (o *Outcome) timelineForms() []string {
 	message := strings.TrimSuffix(o.Text[len(title):], "\n")
 	message = strings.TrimPrefix(message, o.Check+": ") // the text of a cluster repeats the check
 	forms := []string{o.Key, o.Key + ": " + message}
-	if o.Former != "" {
-		forms = append(forms, o.Former)
-	}
 	if o.Check != "" && o.Check != o.Key { // a cluster leaves the state out
 		forms = append(forms, o.Check+": "+message)
 	}

@@ -344,7 +344,7 @@ type Reach struct{ Slot, Value uint64 }
 type Outcome struct {
 	Ending   Ending   `json:"Fault"`
 	Key      string   // groups failures: the oracle and the state, or the kind and place of the fault
-	Former   string   `json:",omitempty"`       // the key that earlier releases gave this failure, if that is another
+	Former   string   `json:",omitempty"`       // the key under which this failure may be stored, if that is another
 	Check    string   `json:"Oracle,omitempty"` // the one that was violated
 	State    string   `json:",omitempty"`       // in which it was, if the harness names one; the key has it too
 	Text     string   // for display: oracle, panic value and stack
@@ -383,7 +383,7 @@ func (o *Outcome) FailsWith(key string) bool {
 	return o.Ending != OK && (o.Key == key || o.Former != "" && o.Former == key || refines(o.Key, key))
 }
 
-// FormerText returns the text with the former key, for patterns that were written against that.
+// FormerText returns the text with the former key, which a stored scenario may expect.
 func (o *Outcome) FormerText() string {
 	if o.Former == "" {
 		return o.Text

@@ -43,14 +43,14 @@ type stats struct {
 	crosses         crossLog
 }
 
-// heldFor is the time between two looks at whether the campaign lets the search go on.
-const heldFor = 5 * time.Millisecond
+// pausedFor is the time between two looks at whether the campaign lets the search go on.
+const pausedFor = 5 * time.Millisecond
 
 // tick reports every reportEvery. It waits while the campaign has too many failing runs to examine.
 func (w *Worker) tick() {
 	st := &w.stats
-	for w.run.shared.Held() && !w.link.stopped() {
-		time.Sleep(heldFor)
+	for w.run.shared.Paused() && !w.link.stopped() {
+		time.Sleep(pausedFor)
 	}
 	st.until--
 	if st.until > 0 {

@@ -60,7 +60,7 @@ func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
 	case !y.Reached():
 		return unreached, "it was never visited"
 	case s.IgnoresStates():
-		return unused, "this search strikes at no state"
+		return unused, "this search injects nothing at states"
 	}
 	return unproven, "it was visited, but has had no " + injection(s) + " yet"
 }

@@ -89,8 +89,8 @@ type Search struct {
 // Found is a failure of a search.
 type Found struct {
 	Name, File string
-	Keys       []string // its key, and then any former one
-	EndsWorker bool     // its run is not counted like others
+	Key        string
+	EndsWorker bool // its run is not counted like others
 
 	// Again has the counts of one more run of its input, or is nil.
 	Again *wire.Funnels
@@ -168,8 +168,8 @@ func runsFrom(counts *wire.Funnel, depth funnel.Depth) (runs uint64) {
 
 // failure says how far the runs with a failure had got: those of the search, and that of its stored input.
 func (s *Search) failure(q *funnel.Question, counts *wire.Funnel, found Found) Failure {
-	f := Failure{Name: found.Name, Key: found.Keys[0], File: found.File}
-	runs := ordered.Filter(counts.Failures, func(r wire.FailingRuns) bool { return slices.Contains(found.Keys, r.Key) })
+	f := Failure{Name: found.Name, Key: found.Key, File: found.File}
+	runs := ordered.Filter(counts.Failures, func(r wire.FailingRuns) bool { return r.Key == found.Key })
 	var again []wire.FailingRuns
 	if found.Again != nil {
 		again = s.funnels.countsOf(found.Again, q).Failures

@@ -74,9 +74,9 @@ func TestHeadline(t *testing.T) {
 		known, excused  = funnel.Ending{Class: verdict.Known}, funnel.Ending{Class: verdict.Untold}
 		oldBug          = funnel.Ending{Class: verdict.Known, Known: []string{"old"}}
 		fails           = funnel.Ending{Class: verdict.Fail, Key: "lost"}
-		lost            = []Found{{Keys: []string{"lost"}}}
+		lost            = []Found{{Key: "lost"}}
 		withoutTheGoal  = &wire.Funnels{Each: []wire.Funnel{{Name: "s", Failures: []wire.FailingRuns{{Key: "lost", Stages: 1}}}}}
-		lostAfterShrink = []Found{{Keys: []string{"lost"}, Again: withoutTheGoal}}
+		lostAfterShrink = []Found{{Key: "lost", Again: withoutTheGoal}}
 	)
 	for _, c := range []struct {
 		got  Answer
@@ -173,7 +173,7 @@ func TestOnlyAGoalThatBreaksHasNoBounds(t *testing.T) {
 }
 
 func TestFailureNamesTheStageThatItLacks(t *testing.T) {
-	a := answerTo(false, []Found{{Keys: []string{"lost"}}}, runs{1, []uint32{began}, funnel.Ending{Class: verdict.Fail, Key: "lost"}})
+	a := answerTo(false, []Found{{Key: "lost"}}, runs{1, []uint32{began}, funnel.Ending{Class: verdict.Fail, Key: "lost"}})
 	if got, want := a.Lacked(a.Failures[0]), "without stage 2 of 2 of goal s (start)"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

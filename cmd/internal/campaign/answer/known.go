@@ -22,7 +22,7 @@ func (s *Search) evidenceOf(q *funnel.Question, of *wire.Funnel) (list []evidenc
 	var all []wire.FailingRuns
 	counts.Add(&all, &of.Known)
 	for _, runs := range of.Failures { // the campaign has compared these with a known scenario
-		isReported := func(f Found) bool { return slices.Contains(f.Keys, runs.Key) }
+		isReported := func(f Found) bool { return f.Key == runs.Key }
 		if !slices.ContainsFunc(s.Found, isReported) {
 			counts.Add(&all, &[]wire.FailingRuns{runs})
 		}

@@ -208,7 +208,7 @@ func (s *Search) explainEvent(place probe.ID, index int) (cause, remedy string) 
 		remedy = words.FaultLimits + "search longer, or " + reorder
 		return fmt.Sprintf("%s, although the search has injected %s", never, plural.Of(injected, source.fault)), remedy
 	case isAllowed:
-		return never + ", because the search has injected no " + source.fault, "search longer, and see the row faults of the account"
+		return never + ", because the search has injected no " + source.fault, "search longer, and see the row faults of the summary"
 	}
 	return never + ", because the harness allows no " + source.fault, "add " + source.constant(words) + " to c.Faults"
 }
@@ -216,7 +216,7 @@ func (s *Search) explainEvent(place probe.ID, index int) (cause, remedy string) 
 // explainRequest is explainEvent for a request or an answer.
 func (s *Search) explainRequest(place probe.ID, never string) (cause, remedy string) {
 	if s.Account.Nodes == nil { // the workloads of a cluster have their own counts
-		return never, "give the harness an operation or a workload that succeeds then; the account lists them"
+		return never, "give the harness an operation or a workload that succeeds then; the summary lists them"
 	}
 	var called, answered uint64
 	for _, r := range s.Account.Nodes.Requests {

@@ -231,7 +231,7 @@ func (a *Answer) decide() string {
 	case e.Known:
 		return "fix the known failure, or word the goal so that a run can reach it without that"
 	case e.Excused:
-		return "search longer with -goal, and see what the account lists as excused, tolerated or not decided"
+		return "search longer with -goal, and see what the summary lists as excused, tolerated or not decided"
 	case e.Late:
 		return "let a client or an operation cause its last stage, so that the final checks come after it"
 	}

@@ -167,7 +167,7 @@ func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
 // followTrigger is follow for a row whose name is the trigger of a step, and so refers to a place in the code.
 func (e *sourceEdit) followTrigger(row wire.CrossRow) (string, fate) {
 	// The parser takes only whole scenarios, so give the trigger an arbitrary action.
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nwhen " + row.Name + ": kill it"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nwhen " + row.Name + ": kill it"))
 	if err != nil { // no step could wait for it
 		return "", rowDropped
 	}

@@ -67,12 +67,9 @@ type Failure struct {
 	// Diagnosis is what experiments say of a cluster's failure; nil if none was made.
 	Diagnosis *experiment.Diagnosis `json:",omitempty"`
 
-	Cause *Cause `json:",omitempty"` // what a cluster's failure needs; nil if it is not known
-	// Only earlier releases have set the next three fields.
-	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
-	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
-	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause
-	Foreign   string    `json:",omitempty"` // code that it runs and a known scenario never does, if it needs the steps of that
+	Cause   *Cause   `json:",omitempty"` // what a cluster's failure needs; nil if it is not known
+	Notes   []string `json:",omitempty"` // sentences on other failures with the same cause
+	Foreign string   `json:",omitempty"` // code that it runs and a known scenario never does, if it needs the steps of that
 
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
@@ -98,9 +95,8 @@ type Failure struct {
 	Parsed    *scenario.Scenario `json:"-"`
 	malformed error              // why it cannot be read
 
-	Former    string `json:"-"` // the key that earlier releases have given it; see [wire.Outcome.Former]
-	Shrunk    bool   `json:"-"` // by an earlier campaign, to the end, so this one does not shrink it again
-	Committed bool   `json:"-"` // testdata has a scenario with its name, which stays as it is
+	Shrunk    bool `json:"-"` // by an earlier campaign, to the end, so this one does not shrink it again
+	Committed bool `json:"-"` // testdata has a scenario with its name, which stays as it is
 
 	marksEnd bool // the file of Scenario has the comments of [scenario.FileText], which those of earlier releases lack
 
@@ -222,12 +218,6 @@ type Cause struct {
 	Moves    []string `json:",omitempty"` // in order, each with its state if it needs one
 	Settings []string `json:",omitempty"` // NAME=VALUE
 	Traits   []string `json:",omitempty"` // what its failing runs share and passing ones lack, if failures were told apart
-}
-
-// A Symptom is another check that the cause of a failure violates.
-type Symptom struct {
-	Key  string
-	Name string // of the failure that records it
 }
 
 // Outcome returns how the run of a failure has failed.

@@ -48,7 +48,7 @@ func readRecord(dir string) (*failureRecord, []byte, error) {
 
 // decode reads the text of failure.json. An error is a [Damage], with advice if the text is malformed.
 func (r *failureRecord) decode(path string, text []byte, advice string) error {
-	switch err := json.Unmarshal(text, r); {
+	switch err := json.Unmarshal(migrate.Failure(text), r); {
 	case r.Format < 0 || r.Format > failureFormat:
 		return &Damage{path, fmt.Sprintf("format %d, this ijongo reads up to %d (upgrade ijongo)", r.Format, failureFormat)}
 	case err != nil:

@@ -39,8 +39,3 @@ func (f *Failure) Matches(o wire.Outcome) bool {
 	}
 	return strings.HasSuffix(f.Name, hashOf(o.Key)) || o.Former != "" && strings.HasSuffix(f.Name, hashOf(o.Former))
 }
-
-// HasKey reports whether a stored failure or a run with a key is of the same check as f. That may be the key that
-// earlier releases gave to f, which only a run can tell. So a stored failure keeps its former key until it is found
-// again, and is then saved under its old name with the new key.
-func (f *Failure) HasKey(key string) bool { return key == f.Key || key == f.Former && key != "" }

@@ -131,3 +131,14 @@ func (f *Failure) Settle(result rules.Result) error {
 	r.Inapplicable = f.Inapplicable
 	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
 }
+
+// Rekey gives a stored failure the key with which its run fails today.
+func (f *Failure) Rekey(key string) error {
+	f.Key = key
+	r, _, err := readRecord(f.Dir)
+	if err != nil {
+		return wholefile.IgnoreMissing(err) // the user has removed it meanwhile
+	}
+	r.Key = key
+	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
+}

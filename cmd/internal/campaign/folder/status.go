@@ -109,7 +109,7 @@ func Outstanding(all []*Status) []*Failure {
 
 // knows reports whether the last search has taken a failure as known, by a pattern or by a scenario.
 func (s *Status) knows(f *Failure) bool {
-	isKnown := func(a progress.Aside) bool { return a.Class == wire.Known && f.HasKey(a.Key) }
+	isKnown := func(a progress.Aside) bool { return a.Class == wire.Known && f.Key == a.Key }
 	o := f.Outcome()
 	return s.counts != nil && !s.counts(&o) || s.Progress != nil && slices.ContainsFunc(s.Progress.Aside, isKnown)
 }
@@ -208,7 +208,7 @@ func statusOfFirstBuild(dir string) ([]*Status, error) {
 
 // load reads the files of a campaign in home.
 func (s *Status) load(home string) (err error) {
-	if s.Running, err = held(filepath.Join(home, lockFile)); err != nil {
+	if s.Running, err = isLocked(filepath.Join(home, lockFile)); err != nil {
 		return err
 	}
 	path := filepath.Join(home, statsFile)
@@ -252,8 +252,8 @@ func (s *Status) over() {
 	}
 }
 
-// held reports whether a process holds the lock of a campaign.
-func held(path string) (bool, error) {
+// isLocked reports whether a process holds the lock of a campaign.
+func isLocked(path string) (bool, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return false, wholefile.IgnoreMissing(err)

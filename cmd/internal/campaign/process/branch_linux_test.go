@@ -44,7 +44,7 @@ func buildCluster(t testing.TB, dir string) func(name string) *Runner {
 }
 
 func scenarioOf(steps ...string) []byte {
-	return []byte("ijongo scenario 1\nuntil 1s\n" + strings.Join(steps, "\n") + "\n")
+	return []byte("ijongo scenario 3 for a cluster\nuntil 1s\n" + strings.Join(steps, "\n") + "\n")
 }
 
 func branch(t testing.TB, r *Runner, input []byte, s wire.Shortcut) wire.Outcome {

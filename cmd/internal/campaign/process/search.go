@@ -77,7 +77,7 @@ func (e *Ending) watch(ctx context.Context, w Watcher) {
 	var overdue <-chan time.Time // when the process has had its time to stop
 	var progressAtStop uint64
 	for {
-		p.shared.Hold(w.Hold())
+		p.shared.Pause(w.Hold())
 		select {
 		case m, ok := <-p.messages:
 			if !ok {

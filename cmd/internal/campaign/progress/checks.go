@@ -30,7 +30,7 @@ func (e Evaluations) Doubt() string {
 	}
 	var others string
 	if n := len(missed) - 1; n > 0 {
-		others = ", nor " + plural.Of(n, "other check") + " that the account lists"
+		others = ", nor " + plural.Of(n, "other check") + " that the summary lists"
 	}
 	return fmt.Sprintf("%s was never evaluated%s (search longer, or make the harness reach it; if a search may miss it, add \"; rare\" to it)",
 		quote.Line(missed[0]), others)
@@ -53,7 +53,7 @@ func doubtChecks(p *Progress, facts Facts) {
 		isCounted := c.Final || p.Account.Nodes != nil
 		if isCounted && c.Runs == 0 && c.Name != wire.DecidedCheck {
 			p.addUntested(fmt.Sprintf("the check %s had nothing to judge in any run (search longer; if that does not help, "+
-				"see what the account lists as excused or tolerated, and give the check something to compare or remove it)", strconv.Quote(c.Name)))
+				"see what the summary lists as excused or tolerated, and give the check something to compare or remove it)", strconv.Quote(c.Name)))
 		}
 	}
 }

@@ -125,7 +125,7 @@ func doubtViews(p *Progress, facts Facts) {
 	switch w := p.Workloads; {
 	case w == nil || w.Views == nil || w.Views.Runs == 0:
 		why = "no run has got as far as a view"
-		advice = "search longer, or remove what the account lists as tolerated"
+		advice = "search longer, or remove what the summary lists as tolerated"
 	case len(w.Views.Fields) == 0:
 		why = "no view has had data outside the masks"
 		advice = "give the client a method that returns what is stored, and name it in Reads of calls.Client"

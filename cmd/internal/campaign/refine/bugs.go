@@ -84,7 +84,7 @@ func (r *Refiner) isReported(o wire.Outcome) bool {
 // isNewKey reports whether no failure of the search has a key, and no known scenario may explain it.
 func (r *Refiner) isNewKey(key string) bool {
 	for _, f := range r.reported {
-		if f.HasKey(key) {
+		if f.Key == key {
 			return false
 		}
 	}

@@ -273,7 +273,7 @@ func (r *Refiner) measure(ctx context.Context, f refinement) error {
 		return nil
 	}
 	var err error
-	f.Near, err = r.harness().MutantRate(ctx, f.Input, f.Key, f.Ending, r.Engine.Budget().Similar)
+	f.Near, err = r.harness().VariantRate(ctx, f.Input, f.Key, f.Ending, r.Engine.Budget().Similar)
 	return err
 }
 

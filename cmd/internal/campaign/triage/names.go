@@ -51,7 +51,7 @@ func (t *Triage) Namesakes(f *folder.Failure) ([]*folder.Failure, error) {
 	var all []*folder.Failure
 	for _, old := range slices.Concat(local, t.Stored, t.committed(f)) {
 		named := func(other *folder.Failure) bool { return other.Name == old.Name }
-		if !old.Unconfirmed && f.HasKey(old.Key) && !slices.ContainsFunc(all, named) {
+		if !old.Unconfirmed && f.Key == old.Key && !slices.ContainsFunc(all, named) {
 			all = append(all, old)
 		}
 	}
@@ -209,33 +209,24 @@ func (t *Triage) Revive(ctx context.Context, r *process.Runner, old *folder.Fail
 
 // earlier returns what earlier campaigns recorded of f, or nil. If they have its key only
 // with unlike messages, f gets a name of its own, so that it replaces none of them.
-func (t *Triage) earlier(ctx context.Context, f *folder.Failure) (*folder.Failure, error) {
+func (t *Triage) earlier(f *folder.Failure) *folder.Failure {
 	same := f.Same()
-	for _, old := range slices.Concat(t.Earlier[f.Key], t.Earlier[f.Former]) {
-		if old.Key != f.Key && f.Check == "" { // the former key of a panic stands for all callers of a logger
-			o, err := t.Runner.Run(ctx, old.Input, false)
-			if err != nil {
-				return nil, err
-			}
-			if o.Key != f.Key {
-				continue
-			}
-		}
+	for _, old := range t.Earlier[f.Key] {
 		if len(old.Damaged) > 0 || same(wire.Outcome{Ending: f.Ending, Key: f.Key, Text: old.Text}) {
 			f.Name, f.Known = old.Name, true
-			return old, nil
+			return old
 		}
 		f.Name = folder.NameOf(f.Key+"\x00"+symptom.FirstLine(f.Key, f.Text), f.Key)
 	}
-	return nil, nil
+	return nil
 }
 
 // prefer takes the input of an earlier campaign if it is smaller and still
 // does it.
 func (t *Triage) prefer(ctx context.Context, f *folder.Failure) error {
-	old, err := t.earlier(ctx, f)
+	old := t.earlier(f)
 	if old == nil || len(old.Damaged) > 0 || longer(old, f) || old.Hits*f.Runs < f.Hits*old.Runs {
-		return err
+		return nil
 	}
 	o, err := t.Runner.Run(ctx, old.Input, false)
 	if err != nil || !f.Same()(o) {

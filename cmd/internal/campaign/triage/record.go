@@ -29,7 +29,7 @@ func (t *Triage) NewFailure(o wire.Outcome, in repro.Input) *folder.Failure {
 	f := &folder.Failure{
 		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Check: o.Check, State: o.State, Ending: o.Ending, Text: o.Text, Original: in.Data,
 		Setting: t.Folder.Info.Setting, Build: t.Folder.Info.BuildFlags(t.Target.Dir), InCopy: o.Check == wire.NodeHangCheck || o.Check != "" && annotated(o.Check, t.Description),
-		Facts: o.Facts, Former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
+		Facts: o.Facts, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if in.Scenario != nil {
 		s := in.Scenario.Clone()
@@ -72,6 +72,9 @@ func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.F
 // record names and writes the failure of a suspect. An earlier one may take its place. It also
 // returns what is to be compared with it.
 func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *folder.Failure, others []Suspect, err error) {
+	if err := t.rekey(ctx, s.Outcome); err != nil {
+		return nil, nil, err
+	}
 	switch {
 	case t.found[f.Key]: // another suspect had the same key when it ran alone
 		return nil, nil, t.release(s, f.Ending)

@@ -88,7 +88,7 @@ func (t *Triage) Selects(o *wire.Outcome) bool { return t.Class(o) == "" }
 
 // Counts returns selects for the texts of runs that fail like f.
 func (t *Triage) Counts(f *folder.Failure) func(text string) bool {
-	return func(text string) bool { return t.Selects(&wire.Outcome{Key: f.Key, Former: f.Former, Text: text}) }
+	return func(text string) bool { return t.Selects(&wire.Outcome{Key: f.Key, Text: text}) }
 }
 
 // Decide confirms a suspect, and records its failure if it has one. It returns the suspect with the result.

@@ -26,7 +26,7 @@ func TestOneRunConfirmsACostlyFailure(t *testing.T) {
 		{"another", 1, costlyTurns, false},
 	} {
 		again := wire.Outcome{Ending: wire.Violated, Key: test.key, Played: &wire.Played{Digest: wire.Digest{Turns: test.turns}}}
-		if got := new(Triage).enough(s, &confirmation{Outcome: again, Hits: test.hits, Runs: 1}); got != test.want {
+		if got := (&Triage{Engine: engines.Nodes}).enough(s, &confirmation{Outcome: again, Hits: test.hits, Runs: 1}); got != test.want {
 			t.Errorf("%+v: got %v", test, got)
 		}
 	}

@@ -77,7 +77,7 @@ func TestSummary(t *testing.T) {
 				"It also fails without any one of the steps 3, 4, 5, 6.\n" +
 				"Of its 7 steps that act, only the 4 around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario."},
 	} {
-		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + c.steps))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + c.steps))
 		if err != nil {
 			t.Fatal(err)
 		}

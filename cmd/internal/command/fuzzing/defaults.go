@@ -33,6 +33,6 @@ func (s *Search) Experiments() *flag.FlagSet {
 	x.IntVar(&c.Length, "length", c.Length, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
 	x.BoolVar(&s.Snapshots, "snapshots", s.Snapshots, "replay each prefix instead of restoring its snapshot")
 	x.StringVar((*string)(&c.Steer), "steer", string(c.Steer), "search a cluster or nodes in this `MODE`: on, off (random) or check (compare each run with its replay)")
-	x.StringVar(&c.Without, "without", c.Without, "leave the mutators and rules in `LIST` out of the search of a cluster or of nodes")
+	x.StringVar(&c.Without, "without", c.Without, "leave the arms and rules in `LIST` out of the search of a cluster or of nodes")
 	return x
 }

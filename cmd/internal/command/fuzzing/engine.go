@@ -37,7 +37,7 @@ var nativeOnly = [][2]string{
 	{"-x length", "afl-fuzz only changes inputs that it has"},
 	{"-x snapshots", "afl-fuzz runs every input from its beginning"},
 	{"-x steer", "afl-fuzz mutates schedules"},
-	{"-x without", "afl-fuzz has its own mutators"},
+	{"-x without", "afl-fuzz makes its runs in its own ways"},
 	{"-near", "afl-fuzz mutates bytes, and no scenarios"},
 	{"-why", "afl-fuzz does not say why it keeps an input"},
 }
@@ -46,7 +46,7 @@ var nativeOnly = [][2]string{
 func (s *Search) checkEngine() error {
 	switch {
 	case s.Engine == Native && s.Mutator != "":
-		return errors.New("-mutator is for -engine afl (the native engine has its own mutator)")
+		return errors.New("-mutator is for -engine afl (the native engine needs none)")
 	case s.Engine == Native:
 		return nil
 	case s.Engine != AFL:

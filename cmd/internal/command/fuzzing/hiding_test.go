@@ -131,7 +131,7 @@ func (d drawn) search(t *testing.T, protocol int, bug string, added addition, se
 	with.Info.Passes, c.Which.Known = added.pattern, added.pattern
 	c.Target, c.Logf, c.Seed, c.Execs = with.Process(d.Binary), t.Logf, seed, runs
 	if added.scenario != "" {
-		s, err := scenario.Parse([]byte("ijongo scenario 2\n" + added.scenario))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for nodes\n" + added.scenario))
 		if err != nil {
 			t.Fatal(err)
 		}

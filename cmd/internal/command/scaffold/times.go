@@ -81,13 +81,13 @@ func (t Times) Statements() (list []string) {
 // unmeasured are the statements of a harness that has not run yet.
 var unmeasured = []string{"c.Startup = 0 * time.Second // not measured", Times{}.Statements()[1]}
 
-const header = "ijongo scenario 1\nthink 250ms\nviews none\n"
+const header = "ijongo scenario 3 for a cluster\nthink 250ms\nviews none\n"
 
 // Calm is the scenario without faults in which [Startup] is measured.
 const Calm = header + "until 20s\n"
 
 // idle is like Calm, but clients pause for long after each operation.
-const idle = "ijongo scenario 1\nthink 30s\nviews none\nuntil 20s\n"
+const idle = "ijongo scenario 3 for a cluster\nthink 30s\nviews none\nuntil 20s\n"
 
 // Faults returns the actions after which [Recovery] is measured: a cold start, and a
 // partition and an outage that are long enough for peers to give each other up.

@@ -8,7 +8,7 @@ import (
 
 func TestKinds(t *testing.T) {
 	const (
-		steps = "ijongo scenario 1\nat 1s: kill a\n"
+		steps = "ijongo scenario 3 for a cluster\nat 1s: kill a\n"
 		named = steps + "test FuzzA\n"
 		bytes = "go test fuzz v1\n[]byte(\"x\")\n"
 	)
@@ -26,7 +26,7 @@ func TestKinds(t *testing.T) {
 		{"testdata/fuzz/FuzzA/alone", bytes, Bytes, ""},
 		{"testdata/fuzz/FuzzA/pair", bytes, Bytes, "testdata/scenarios/FuzzA/pair.scenario"},
 		{"testdata/scenarios/FuzzA/pair.scenario", steps, Scenario, "testdata/scenarios/FuzzA/pair.scenario"},
-		{"testdata/fuzz/FuzzA/wrapped", "go test fuzz v1\n[]byte(\"ijongo scenario 1\\n\")\n", Scenario, "testdata/fuzz/FuzzA/wrapped"},
+		{"testdata/fuzz/FuzzA/wrapped", "go test fuzz v1\n[]byte(\"ijongo scenario 3 for a cluster\\n\")\n", Scenario, "testdata/fuzz/FuzzA/wrapped"},
 	}
 	dir := t.TempDir()
 	for _, c := range files {

@@ -128,7 +128,7 @@ func (in *Input) Inconclusive(v *rules.Verdict) error {
 func (in *Input) IdleSteps(v *rules.Verdict) (errs []error) {
 	const mostListed = 10 // a drawn run has thousands of steps
 	for i, idle := range v.Idle {
-		if i == mostListed {
+		if i == mostListed && len(v.Idle) > 2*mostListed {
 			return append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "from here on, %s had no effect", plural.Of(len(v.Idle)-i, "more step")))
 		}
 		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))

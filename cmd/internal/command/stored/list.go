@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/command/closure"
+	"github.com/ijongo/ijongo/cmd/internal/command/savedgoal"
 	"github.com/ijongo/ijongo/cmd/internal/engine/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -33,7 +33,7 @@ type Test struct {
 }
 
 // IsGoal reports whether the file is the index of a saved goal.
-func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName }
+func (t Test) IsGoal() bool { return filepath.Base(t.File) == savedgoal.IndexName }
 
 // IsHang reports whether the file is an input that a search has saved as a hang.
 func (t Test) IsHang() bool {
@@ -84,7 +84,7 @@ func (l *lister) list(ctx context.Context, patterns ...string) (*Listing, error)
 
 func (l *lister) addPackage(p *build.Package) error {
 	unscanned, before := p.Scan(), len(l.Tests)
-	goals, replayed := closure.In(p.Dir)
+	goals, replayed := savedgoal.In(p.Dir)
 	for _, f := range judge.List(p.Dir) {
 		switch {
 		case f.Place != judge.Inputs:

@@ -1,5 +1,5 @@
-// Package cluster is the engine of a harness that calls cluster.Fuzz. Its runs have whole servers on simulated machines, and
-// take about a second. [Engine] is the only way in, and leaves the larger jobs to these packages:
+// Package cluster is the engine of a harness that calls cluster.Fuzz. Its runs have whole servers on simulated
+// machines, and take about a second. [Engine] is the only way in, and leaves the larger jobs to these packages:
 //
 //	shrinker     makes a failing scenario shorter
 //	causes       tells two bugs apart

@@ -22,7 +22,9 @@ var (
 func Of(d *wire.Description) engine.Engine { return choose(d.IsNodes(), d.IsCluster()) }
 
 // OfScenario returns the engine that can play a scenario. That of nil is [Bytes].
-func OfScenario(s *scenario.Scenario) engine.Engine { return choose(s != nil && s.OfNodes, s != nil) }
+func OfScenario(s *scenario.Scenario) engine.Engine {
+	return choose(s != nil && s.IsForNodes(), s != nil)
+}
 
 // OfRun returns the engine that has made a failing run.
 func OfRun(o wire.Outcome) engine.Engine {

@@ -68,7 +68,7 @@ func TestCheckIsGone(t *testing.T) {
 		`expect "` + forbidden + `, page N is torn"`: false,
 		`expect "` + forbidden + `, a gap"`:          true,
 	} {
-		s := &Scenario{Scenario: parse("ijongo scenario 1\nfails 20 of 20\n" + line)}
+		s := &Scenario{Scenario: parse("ijongo scenario 3 for a cluster\nfails 20 of 20\n" + line)}
 		v, err := checkedJudge().Decide(t.Context(), s, 1)
 		if err != nil || (v.Result == rules.Fixed) == gone || gone && v.Pos.Line != 3 {
 			t.Errorf("%s: got %+v, %v; want gone = %v", line, v, err, gone)
@@ -77,7 +77,7 @@ func TestCheckIsGone(t *testing.T) {
 }
 
 func TestHunchNeedsNoCheck(t *testing.T) {
-	hunch := &Scenario{Scenario: parse("ijongo scenario 1\nexpect anything")}
+	hunch := &Scenario{Scenario: parse("ijongo scenario 3 for a cluster\nexpect anything")}
 	if v, err := checkedJudge().Decide(t.Context(), hunch, 1); err != nil || v.Result != rules.Fixed {
 		t.Errorf("got %+v, %v; want a pass", v, err)
 	}
@@ -99,7 +99,7 @@ func TestFailureInOtherWords(t *testing.T) {
 		{violation(wire.AgreeCheck, "leader"), violation(wire.AgreeCheck, "members"), rules.FailsOtherwise},
 		{wire.Outcome{Ending: wire.Panic, Key: "panic m.f (a.go:1)"}, wire.Outcome{Ending: wire.Panic, Key: "panic m.g (b.go:2)"}, rules.Fails},
 	} {
-		s := parse("ijongo scenario 1")
+		s := parse("ijongo scenario 3 for a cluster")
 		engines.Expect(s, test.before)
 		m := &model{bytes: func([]byte) wire.Outcome { return test.now }}
 		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: parse(string(s.Format()))}, 1)

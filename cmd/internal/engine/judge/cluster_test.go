@@ -13,7 +13,7 @@ import (
 )
 
 func TestNeighborsOfCluster(t *testing.T) {
-	const text = "ijongo scenario 1\nat 1s: pause a for 1s\nwhen saved, 2nd time: powercut it for 1s, losing writes of wal\nexpect lost\nfails 20 of 20"
+	const text = "ijongo scenario 3 for a cluster\nat 1s: pause a for 1s\nwhen saved, 2nd time: powercut it for 1s, losing writes of wal\nexpect lost\nfails 20 of 20"
 	isLonger := func(s *scenario.Scenario) bool { return s.Steps[0].For == 2*time.Second }
 	cut := func(s *scenario.Scenario) scenario.Step { return s.Steps[slices.IndexFunc(s.Steps, edit.Triggered)] }
 	tooHarsh := outcome("lost")
@@ -89,7 +89,7 @@ func TestLongerFaults(t *testing.T) {
 			o.Played.LongestOutage = test.limit * time.Second
 			return o
 		}}
-		s := parse("ijongo scenario 1\n" + test.steps + "\nexpect lost\nfails 20 of 20")
+		s := parse("ijongo scenario 3 for a cluster\n" + test.steps + "\nexpect lost\nfails 20 of 20")
 		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
 		if err != nil || v.Result != test.want || v.Tried > 21 || strings.Contains(v.Doubt(), "set Cluster.LongestOutage") != (test.want == rules.Inapplicable) {
 			t.Errorf("%+v: got %+v, %v", test, v, err)
@@ -105,7 +105,7 @@ func TestNewMachines(t *testing.T) {
 			}
 			return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}}}
 		}}
-		s := parse("ijongo scenario 1\nmachines a b\nat 1s: block b to a for 1s\nexpect lost\nfails 20 of 20")
+		s := parse("ijongo scenario 3 for a cluster\nmachines a b\nat 1s: block b to a for 1s\nexpect lost\nfails 20 of 20")
 		if v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20); err != nil || v.Result != rules.Fails {
 			t.Errorf("%s: got %+v, %v; want a failure", fault, v, err)
 		}
@@ -124,7 +124,7 @@ func TestNeighborsAreScenarios(t *testing.T) {
 			m := &model{run: func(*scenario.Scenario) wire.Outcome {
 				return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}, LongestOutage: limit}}
 			}}
-			s := parse("ijongo scenario 1\n" + steps + "\nexpect lost\nfails 20 of 20")
+			s := parse("ijongo scenario 3 for a cluster\n" + steps + "\nexpect lost\nfails 20 of 20")
 			before := string(s.Format())
 			v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 100)
 			if err != nil || v.Result != rules.Fixed || string(s.Format()) != before {
@@ -147,7 +147,7 @@ func TestNeighborsShareRuns(t *testing.T) {
 			seeds[s.Seed] = true
 			return outcome("")
 		}}
-		s := parse("ijongo scenario 1\nseed 9\nat 1s: pause a for 1s\n" + results)
+		s := parse("ijongo scenario 3 for a cluster\nseed 9\nat 1s: pause a for 1s\n" + results)
 		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
 		if err != nil || v.Tried != want || v.Effective != want || m.runs != want || len(seeds) != want {
 			t.Errorf("%q: got %+v, %v in %d runs with %d seeds; want %d of each", results, v, err, m.runs, len(seeds), want)
@@ -156,7 +156,7 @@ func TestNeighborsShareRuns(t *testing.T) {
 }
 
 func TestLostSteps(t *testing.T) {
-	const text = "ijongo scenario 1\nwhen saved: powercut it for 1s, losing writes of wal\nafter 2s: do put on a\nexpect lost\nfails 20 of 20"
+	const text = "ijongo scenario 3 for a cluster\nwhen saved: powercut it for 1s, losing writes of wal\nafter 2s: do put on a\nexpect lost\nfails 20 of 20"
 	for name, test := range map[string]struct {
 		run  func(*scenario.Scenario) wire.Outcome
 		want rules.Result
@@ -191,7 +191,7 @@ func TestLongListOfCallers(t *testing.T) {
 		o.Played.Missed.Text = "never (fsync was called in " + strings.Repeat("kv.log, ", 20) + "kv.open)"
 		return o
 	}}
-	s := parse("ijongo scenario 1\nwhen syscall fsync in kv.save: kill it\nexpect lost\nfails 20 of 20")
+	s := parse("ijongo scenario 3 for a cluster\nwhen syscall fsync in kv.save: kill it\nexpect lost\nfails 20 of 20")
 	v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
 	if want := "never (fsync had only other callers)"; err != nil || v.Why != want {
 		t.Errorf("got %+v, %v; want the reason %q", v, err, want)

@@ -45,7 +45,7 @@ func editedLog(t *testing.T, edits string) repro.Harness {
 
 // findBug searches for the next failure of a bug, and shrinks it.
 func findBug(t *testing.T, h repro.Harness, bug string) *scenario.Scenario {
-	like := "ijongo scenario 2\nset bug = " + bug + "\ndo write on a\ndeliver a to b\n" + logBugs[bug]
+	like := "ijongo scenario 3 for nodes\nset bug = " + bug + "\ndo write on a\ndeliver a to b\n" + logBugs[bug]
 	for range 10000 {
 		for found, err := range h.Ask(t.Context(), slices.Values([]wire.Request{{Input: []byte(like), Redraw: 40}})) {
 			if err != nil {
@@ -156,7 +156,7 @@ func TestLostStepsOfNodes_Slow(t *testing.T) {
 		{"renamed state", "", "set bug = writesInMove\n" + write + "when stage = 1: do write on it", rules.Fails, ""},
 		{"unknown state", "fix", "set bug = writesInMove\nwhen stage: do write on it", rules.Inapplicable, "no annotation for stage"},
 	} {
-		text := "ijongo scenario 2\n" + test.steps + "\nexpect \"all nodes decide the same\"\nfails 30 of 100\n"
+		text := "ijongo scenario 3 for nodes\n" + test.steps + "\nexpect \"all nodes decide the same\"\nfails 30 of 100\n"
 		v := decide(t, editedLog(t, test.edits), text)
 		if says := v.Doubt() + v.Remark; v.Result != test.want || !strings.Contains(says, test.says) {
 			t.Errorf("%s: result %d and %q, want %d and %q", test.name, v.Result, says, test.want, test.says)

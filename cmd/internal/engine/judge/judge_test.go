@@ -14,7 +14,7 @@ import (
 )
 
 func TestJudge(t *testing.T) {
-	const text = "ijongo scenario 1\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
+	const text = "ijongo scenario 3 for a cluster\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
 	for name, test := range map[string]struct {
 		run  func(s *scenario.Scenario) wire.Outcome
 		want rules.Verdict
@@ -80,7 +80,7 @@ func TestJudge(t *testing.T) {
 }
 
 func TestDrawnStepsNeedNoEffect(t *testing.T) {
-	const converted = "ijongo scenario 1\nmachines a\nat 1s: slow a to a by 1ms for 1s, seed 9\nat 2s: wait, seed 0\n"
+	const converted = "ijongo scenario 3 for a cluster\nmachines a\nat 1s: slow a to a by 1ms for 1s, seed 9\nat 2s: wait, seed 0\n"
 	for text, want := range map[string]rules.Result{
 		converted:                     rules.Fixed,
 		converted + "fails 20 of 20":  rules.Ineffective,
@@ -123,7 +123,7 @@ func TestJudgeBytes(t *testing.T) {
 }
 
 func TestRecords(t *testing.T) {
-	const text = "ijongo scenario 1\nexpect lost\n"
+	const text = "ijongo scenario 3 for a cluster\nexpect lost\n"
 	for name, test := range map[string]struct {
 		Record
 		failing  int // the number of the run that fails
@@ -163,7 +163,7 @@ func TestRecords(t *testing.T) {
 
 func TestScenarioInUTF16(t *testing.T) {
 	wide := []byte("\xff\xfe")
-	for _, c := range []byte("ijongo scenario 2\r\nseed 7\r\n") {
+	for _, c := range []byte("ijongo scenario 3 for nodes\r\nseed 7\r\n") {
 		wide = append(wide, c, 0)
 	}
 	if s, err := ParseScenario("a.scenario", wide); err != nil || s.Seed != 7 {

@@ -12,7 +12,7 @@ import (
 
 func TestOtherWaits(t *testing.T) {
 	const ms = time.Millisecond
-	s := parse("ijongo scenario 2\nat 200ms: do write on a\nat 300ms: lose a to b\nexpect lost\nfails 100 of 100\n")
+	s := parse("ijongo scenario 3 for nodes\nat 200ms: do write on a\nat 300ms: lose a to b\nexpect lost\nfails 100 of 100\n")
 	for _, test := range []struct {
 		name, key string
 		fails     func(first, second time.Duration) bool
@@ -44,7 +44,7 @@ func TestOtherWaits(t *testing.T) {
 }
 
 func TestFailureThatNowNeedsMoreOperations(t *testing.T) {
-	s := parse("ijongo scenario 2\ndo write on a\nafter 1s: lose a to b\nafter 2s: do write on b\nexpect lost\nfails 100 of 100\n")
+	s := parse("ijongo scenario 3 for nodes\ndo write on a\nafter 1s: lose a to b\nafter 2s: do write on b\nexpect lost\nfails 100 of 100\n")
 	m := &model{run: func(s *scenario.Scenario) wire.Outcome {
 		if strings.Count(string(s.Format()), "do write") == 4 {
 			return outcome("lost")

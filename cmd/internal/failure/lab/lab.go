@@ -74,7 +74,7 @@ func Branch(s *scenario.Scenario, shared int) Variant {
 // text returns the scenario without what it records of earlier runs.
 func (v Variant) text() []byte {
 	s := v.Clone()
-	ofServers := !s.OfNodes
+	ofServers := !s.IsForNodes()
 	if !v.unedited && ofServers {
 		s.Forget()
 	}

@@ -21,7 +21,7 @@ import (
 //	acts                   the step is due
 //	fsync CALLERS          a disk call
 func surveyOf(t *testing.T, steps, code string) *Survey {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps + ": kill it\nexpect \"unreachable bad\""))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps + ": kill it\nexpect \"unreachable bad\""))
 	if err != nil {
 		t.Fatal(err)
 	}

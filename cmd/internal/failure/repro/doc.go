@@ -5,7 +5,7 @@
 //
 // One run proves that a failure exists, and nothing once the code has changed: the same input is then another
 // run. What lasts is the [lab.Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
-// seeds. For a byte input, they are its mutants.
+// seeds. For a byte input, they are its variants.
 //
 //	similar.go  the runs of similar inputs
 //	chances.go  how likely the failure is after each event or step

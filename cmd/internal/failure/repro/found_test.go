@@ -30,7 +30,7 @@ func TestFoundScenarios(t *testing.T) {
 			continue
 		}
 		maxSteps := 10
-		if s.OfNodes { // they have no clients, so each request is a step
+		if s.IsForNodes() { // they have no clients, so each request is a step
 			maxSteps = 20
 		}
 		if n := len(s.Steps); n > maxSteps {

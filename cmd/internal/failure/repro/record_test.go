@@ -13,9 +13,9 @@ func TestRecordEffects(t *testing.T) {
 	for name, test := range map[string]struct{ settings, moved, want string }{
 		"shrunk": {want: "succeeded;;was felt;"},
 		"drawn":  {settings: "machines a b\nwatch all\n", want: ";;;"},
-		"moved":  {moved: "ijongo scenario 1", want: ";;;was ready"},
+		"moved":  {moved: "ijongo scenario 3 for a cluster", want: ";;;was ready"},
 	} {
-		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + test.settings + steps))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + test.settings + steps))
 		if err != nil {
 			t.Fatal(err)
 		}

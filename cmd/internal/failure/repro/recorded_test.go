@@ -9,7 +9,7 @@ import (
 )
 
 func TestWithoutUntaken(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 1s\nwhen torn: kill it for 1s\nafter 1s: wait"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 1s: kill a for 1s\nwhen torn: kill it for 1s\nafter 1s: wait"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Similar runs n mutants of a byte input, or a scenario with the n seeds after its own.
+// Similar runs n variants of a byte input, or a scenario with the n seeds after its own.
 func (h Harness) Similar(ctx context.Context, input Input, n int) iter.Seq2[wire.Outcome, error] {
 	if s := input.Scenario; s != nil {
 		return h.Series(ctx, n, func(i int) []byte { return rules.OtherSeed(s, s.Seed, i).Format() })
@@ -30,9 +30,9 @@ func (h Harness) Random(ctx context.Context, n int) iter.Seq2[wire.Outcome, erro
 	return h.Series(ctx, n, func(i int) []byte { return bytes.Clone(m.Fresh(m.buf, m.Lengths()[(i+1)%len(m.Lengths())])) })
 }
 
-// MutantRate measures how many of n mutants of a byte input fail with key, so that a fix can be judged later.
+// VariantRate measures how many of n variants of a byte input fail with key, so that a fix can be judged later.
 // fault is the fault with which the input itself fails.
-func (h Harness) MutantRate(ctx context.Context, input []byte, key string, ending wire.Ending, n int) (lab.Rate, error) {
+func (h Harness) VariantRate(ctx context.Context, input []byte, key string, ending wire.Ending, n int) (lab.Rate, error) {
 	if Fatal(ending) { // each costs a process
 		n /= 10
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestAnUnfinishedResultHasTheStagesOfItsOwnRun(t *testing.T) {
-	text := []byte("ijongo scenario 2\nkill a\nstages 4 of 4 of late\n")
+	text := []byte("ijongo scenario 3 for nodes\nkill a\nstages 4 of 4 of late\n")
 	s, err := scenario.Parse(text)
 	if err != nil {
 		t.Fatal(err)

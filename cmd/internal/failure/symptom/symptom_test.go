@@ -54,7 +54,11 @@ func TestEveryCheckHasBadNews(t *testing.T) {
 			return err
 		}
 		text, err := os.ReadFile(path)
-		for _, match := range constant.FindAllStringSubmatch(string(text), -1) {
+		pattern := constant
+		if strings.HasSuffix(path, "nodes/check/table.go") { // there, the package says that it is a check
+			pattern = regexp.MustCompile(`(?m)^\t[A-Z]\w* += "(.*?)"`)
+		}
+		for _, match := range pattern.FindAllStringSubmatch(string(text), -1) {
 			if found++; badNews[match[1]] == "" && !neverKeys[match[1]] {
 				t.Errorf("%s: the check %q is not in the table", path, match[1])
 			}

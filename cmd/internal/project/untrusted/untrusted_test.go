@@ -9,7 +9,7 @@ import (
 
 func check(t *testing.T, key, value string) (*Refusal, scenario.Pos) {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n\n" + key + " " + strconv.Quote(value)))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n\n" + key + " " + strconv.Quote(value)))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func TestCycle(t *testing.T) {
 	const ms = time.Millisecond
-	r := &explain.Report{Test: "FuzzStore", Key: "key", Text: "text", OtherCycle: true, Cycle: &wire.Cycle{Anomaly: "G-single-realtime", Transactions: []wire.Transaction{{
+	r := &explain.Report{Engine: engines.Bytes, Test: "FuzzStore", Key: "key", Text: "text", OtherCycle: true, Cycle: &wire.Cycle{Anomaly: "G-single-realtime", Transactions: []wire.Transaction{{
 		Number: 4, Machine: "a", Result: wire.Indeterminate, Began: 1204 * ms,
 		Ops:  []wire.MicroOp{{Key: "key1", Text: "read key1"}, {Key: "key1", Writes: true, Text: "append v7 to key1"}},
 		Next: wire.Dependency{Kind: "wr", Key: "key1", Why: "#9 saw v7"},

@@ -35,11 +35,11 @@ func TestLongWaitKeepsTheHolder(t *testing.T) {
 func TestUnfinished(t *testing.T) {
 	u := &explain.Unfinished{Reproduced: true, Untried: []string{"one", "another"}}
 	const untried = "Not tried, or not finished: one; another."
-	checkForms(t, &explain.Report{Key: "lost", Unfinished: u}, untried, "interrupted")
+	checkForms(t, &explain.Report{Engine: engines.Bytes, Key: "lost", Unfinished: u}, untried, "interrupted")
 	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "lost", Unfinished: u}, untried, "allows no experiment")
 	checkForms(t, &explain.Report{Engine: engines.Cluster, Key: "lost", Unfinished: u, Diagnosis: &experiment.Diagnosis{Unfinished: true}},
 		"No cause is known yet.", "No experiment has confirmed")
-	checkForms(t, &explain.Report{Key: "lost", Unfinished: new(explain.Unfinished)}, "was not reproduced", "reproduces this failure")
+	checkForms(t, &explain.Report{Engine: engines.Bytes, Key: "lost", Unfinished: new(explain.Unfinished)}, "was not reproduced", "reproduces this failure")
 }
 
 func TestEvidenceOfAnotherRunSaysSo(t *testing.T) {
@@ -59,7 +59,7 @@ func TestTitleOfAWindow(t *testing.T) {
 			{Role: "after", Stack: []wire.Frame{{Func: "kv.save"}}},
 			{Role: "before", Stack: []wire.Frame{{Func: closes}}},
 		}}
-		r := sections{&explain.Report{Diagnosis: &experiment.Diagnosis{Causes: []experiment.Cause{c}}}}
+		r := sections{&explain.Report{Engine: engines.Bytes, Diagnosis: &experiment.Diagnosis{Causes: []experiment.Cause{c}}}}
 		if got := r.occasion(); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

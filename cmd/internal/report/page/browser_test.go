@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/report/web/browsertest"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -294,7 +295,7 @@ func testEvents(p tab) {
 	p.tip(p.at(0.6, chanceY), "120 of 200 runs fail that are the same until here")
 	p.tip(p.at(0.6, laneA), "belief = Leader, since 0")
 
-	p.open(&explain.Report{Test: "FuzzParse", Key: "panic", Text: "panic\nno timeline"})
+	p.open(&explain.Report{Engine: engines.Bytes, Test: "FuzzParse", Key: "panic", Text: "panic\nno timeline"})
 	p.shows("#failure, #picture, #timeline", "no timeline")
 }
 

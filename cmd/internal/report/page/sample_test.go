@@ -21,7 +21,7 @@ const ms = time.Millisecond
 
 // clusterReport is that of a run of 10 seconds with so many operations, each of which has four lines.
 func clusterReport(t *testing.T, operations int) *explain.Report {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nset log = wal\nat 2s: partition a from b c for 1s\nwhen role becomes Leader: powercut it for 2s\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nset log = wal\nat 2s: partition a from b c for 1s\nwhen role becomes Leader: powercut it for 2s\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func cycleReport(t *testing.T) *explain.Report {
 }
 
 func eventsReport() *explain.Report {
-	return &explain.Report{Test: "FuzzRaft", Key: "violated: one leader", Text: "violated: one leader", Chances: []int{0, 10, 120, 200}, Runs: 200, Events: 3, Timeline: strings.Split(`node 1: Follower, term 0
+	return &explain.Report{Engine: engines.Bytes, Test: "FuzzRaft", Key: "violated: one leader", Text: "violated: one leader", Chances: []int{0, 10, 120, 200}, Runs: 200, Events: 3, Timeline: strings.Split(`node 1: Follower, term 0
 node 2: Follower, term 0
    0 tick 01 00 00
     node 1 ticks

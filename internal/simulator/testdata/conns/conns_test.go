@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/net/nettest"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -40,7 +41,7 @@ func inNode(t *testing.T, seed uint64, window int, f func(*environment.Process))
 	}
 	h, err := environment.NewHarness(func(func(course.Setting) int) (*environment.Spec, error) {
 		setup := course.Setup{Nodes: 1, Timeout: time.Second, Goroutines: true}
-		return &environment.Spec{Setup: setup, Latency: time.Millisecond, Recovery: time.Hour, Window: window, Start: start, Returns: true}, nil
+		return &environment.Spec{Setup: setup, Latency: time.Millisecond, Recovery: time.Hour, Window: window, Start: start, Checks: check.Declared{Returns: true}}, nil
 	}, nil)
 	if err != nil {
 		t.Fatal(err)

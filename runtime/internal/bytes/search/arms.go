@@ -110,7 +110,7 @@ func (s *search) explore(c *candidate) {
 			s.further(c)
 		}
 	default:
-		s.mutant(c, s.pool.byArm[which].pick(s.rng))
+		s.variant(c, s.pool.byArm[which].pick(s.rng))
 	}
 }
 
@@ -210,8 +210,8 @@ func (s *search) suffix(c *candidate) {
 	}
 }
 
-// mutant is a changed entry of the corpus.
-func (s *search) mutant(c *candidate, parent *entry) {
+// variant is a changed entry of the corpus.
+func (s *search) variant(c *candidate, parent *entry) {
 	s.notes.ancestry.from(parent.number, anyReason)
 	s.change(c, parent)
 }
@@ -220,15 +220,15 @@ func (s *search) change(c *candidate, parent *entry) {
 	c.Input = s.maker.Mutate(append(c.Input[:0], parent.Data...), &parent.Parent, s.pool.any(s.rng))
 }
 
-// A climb is how the run with the best value of a slot is used. One in mutants runs
+// A climb is how the run with the best value of a slot is used. One in variants runs
 // changes it; the others go on from that value, and one in long of them for long.
-type climb struct{ mutants, long int }
+type climb struct{ variants, long int }
 
 // Where the value can be loaded, many short steps cost less than a few long
 // ones, and lead further.
 var (
-	onFoot  = climb{mutants: 2, long: 1}
-	byState = climb{mutants: 8, long: 4}
+	onFoot  = climb{variants: 2, long: 1}
+	byState = climb{variants: 8, long: 4}
 )
 
 // further changes the run with the best value of a slot, or goes on from that value.
@@ -243,7 +243,7 @@ func (s *search) further(c *candidate) {
 	if s.states != nil {
 		how = byState
 	}
-	if s.rng.Intn(how.mutants) == 0 {
+	if s.rng.Intn(how.variants) == 0 {
 		s.change(c, best.from)
 		return
 	}

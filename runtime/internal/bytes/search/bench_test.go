@@ -89,7 +89,7 @@ func hostTest(b *testing.B, f func(*testing.T)) {
 	}
 }
 
-// BenchmarkCharge books a run of a mutant of the first entry of a corpus, which
+// BenchmarkCharge books a run of a variant of the first entry of a corpus, which
 // was kept for a hundred annotations.
 func BenchmarkCharge(b *testing.B) {
 	n := newNotes(feedback.NewNotes(""), channels{channelMax: true})

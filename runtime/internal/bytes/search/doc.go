@@ -1,7 +1,7 @@
 //go:build go1.27
 
 // Package search is the search of bytes: a [worker.Driver] that makes inputs, and keeps those that bring new
-// feedback. It knows only what package ijon records about each run.
+// feedback. It knows only what package probe records about each run.
 //
 // Start reading at the methods Choose and Ran in search.go. An input comes from the corpus or from
 // an arm, which is a strategy for generating inputs. If its run yields new feedback it is run
@@ -96,7 +96,7 @@
 // is exactly reproducible. Time decides only when to report and when to import the
 // finds of other workers.
 //
-// A prefix of an input leads to its cell if the harness calls ijon.Step after each
+// A prefix of an input leads to its cell if the harness calls probe.Step after each
 // event and later events do not affect earlier ones. If it never calls Step, whole
 // inputs are kept.
 //

@@ -66,7 +66,7 @@ func shop(_ *testing.T, in []byte) {
 	}
 }
 
-// blind makes mutants without what annotations have compared.
+// blind makes variants without what annotations have compared.
 func blind(s *search) {
 	s.maker = mutate.New(s.rng, probe.Declared(), s.Config.MaxLen, mutate.Vocabulary{})
 }

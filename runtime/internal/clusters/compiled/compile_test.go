@@ -8,8 +8,8 @@ import (
 )
 
 func TestClusterRefusesVersion2(t *testing.T) {
-	_, mistake := Prepare(nil, []byte("ijongo scenario 2\ndeliver a to b"))
-	if mistake == nil || !strings.HasPrefix(mistake.Error(), "1:17: version 2 is for nodes") {
+	_, mistake := Prepare(nil, []byte("ijongo scenario 3 for nodes\ndeliver a to b"))
+	if mistake == nil || !strings.HasPrefix(mistake.Error(), "1:17: the scenario is for nodes") {
 		t.Errorf("got %v", mistake)
 	}
 }

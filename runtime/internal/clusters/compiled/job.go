@@ -44,9 +44,9 @@ func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 
 // Compile looks up the settings and names of the job's scenario.
 func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
-	if j.Scenario.OfNodes {
-		return j.Scenario.PosOf("scenario", "").Errorf("version %d is for nodes, and this harness is a cluster of servers (write: ijongo scenario %d)",
-			scenario.NodesVersion, scenario.Version)
+	if j.Scenario.IsForNodes() {
+		return j.Scenario.PosOf("scenario", "").Errorf("the scenario is for nodes, and this harness is a cluster of servers (write: %s)",
+			scenario.ForCluster.FirstLine())
 	}
 	if j.Scenario.Build.Race && !(probe.Run{}).Race() {
 		return scenario.Pos{Line: 1, Col: 1}.Errorf("it needs the race detector (build with -race)")

@@ -47,7 +47,7 @@ type Experiment struct {
 	Salt        uint64
 	SaltAt      time.Duration
 	Selective   bool
-	Held        uint32
+	Delayed     uint32
 
 	Errors monitor.SiteSet // in a census, the sites at which a function begins to handle an error
 
@@ -72,7 +72,7 @@ func (b *Block) Prepare(x *wire.Experiment, names spec.Roster) {
 	*e = Experiment{
 		On: true, Machine: names.Number(x.Machine), It: names.Number(x.It), From: x.From, Until: x.Until,
 		Sites: x.Sites, Step: x.Step, Point: x.Point, Spare: x.Spare, Salt: x.Salt, SaltAt: x.SaltAt,
-		Selective: x.Selective, Held: x.Held,
+		Selective: x.Selective, Delayed: x.Delayed,
 	}
 	e.choices = copy(e.chosen[:], x.Chosen)
 	for _, step := range x.Also {

@@ -59,5 +59,5 @@ func (s *clusterSearch) Describe(r *wire.Stats) {
 	r.Length = s.Config.Length
 	s.reached.describe(r, s.Notes)
 	s.searcher.Describe(r)
-	r.Mutators = r.Arms // each arm of this search is one mutator
+	r.Mutators = r.Arms // each arm of this search makes its runs in one way
 }

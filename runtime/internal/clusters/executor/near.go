@@ -73,7 +73,7 @@ func (e *editor) load() error {
 		if err != nil {
 			return fmt.Errorf("%s:%w", file.Name(), err)
 		}
-		if s.OfNodes { // no edit of it would compile
+		if s.IsForNodes() { // no edit of it would compile
 			continue
 		}
 		search.ForgetRun(s)

@@ -157,7 +157,7 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 			return o, mistake
 		}
 		if e.wasDrawnStepwise(&o) && crash.isByStep() {
-			e.searcher.sequel = &sequel{input: crash.before(j.Scenario).Format(), mutator: o.Cost.Kind}
+			e.searcher.sequel = &sequel{input: crash.before(j.Scenario).Format(), arm: o.Cost.Kind}
 			continue
 		}
 		if !slices.ContainsFunc(crash.waits, holdsUpWork) {
@@ -215,8 +215,8 @@ func (c *suspectCrash) restoreNotes(o *run.Outcome, rechecked *wire.Workloads) {
 
 // A sequel is a recheck that the search makes as its next run.
 type sequel struct {
-	input   []byte
-	mutator string // of the run that it repeats
+	input []byte
+	arm   string // of the run that it repeats
 }
 
 func (s *searcher) playSequel() (run.Outcome, error) {
@@ -225,6 +225,6 @@ func (s *searcher) playSequel() (run.Outcome, error) {
 	s.cluster.request.Alive(next.input)
 	o, err := s.cluster.playInput(next.input)
 	o.Input = next.input
-	o.Cost.Kind = next.mutator
+	o.Cost.Kind = next.arm
 	return o, err
 }

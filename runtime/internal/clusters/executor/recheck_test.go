@@ -32,7 +32,7 @@ func TestRechecksOfAHarmlessWaitGetRare(t *testing.T) {
 }
 
 func TestStepsBeforeACrash(t *testing.T) {
-	const header = "ijongo scenario 1\n"
+	const header = "ijongo scenario 3 for a cluster\n"
 	for _, test := range []struct {
 		crash       suspectCrash
 		steps, want string

@@ -49,7 +49,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	c.Features.IsEdited = func(t *scenario.Trigger) bool { return isEdited(t.String(), config.Edited) }
 	switch config.Goal {
 	case "":
-		c.Features.StandIns = len(probe.Functions())
+		c.Features.Guesses = len(probe.Functions())
 	case probe.ChangeGoal:
 		c.Features.Aimed = aimedFunctions()
 	}
@@ -197,12 +197,12 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 	if err != nil {
 		return o, err
 	}
-	if r.Mutator == search.Near {
+	if r.Arm == search.Near {
 		c.Ended(s.Table())
-		s.editor.outcome.Cost.Kind = r.Mutator
+		s.editor.outcome.Cost.Kind = r.Arm
 		return s.editor.outcome, nil
 	}
-	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Mutator
+	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Arm
 	o.Origin, o.KeepAsBase = r.Scenario.Seed, r.KeepAsBase
 	for _, f := range r.Finds {
 		o.Finds = append(o.Finds, run.Find{For: f.For, Input: f.Scenario.Format()})

@@ -51,7 +51,7 @@ func (e *editor) placesOf(s *scenario.Scenario, usage *scope.Usage) (passed [][]
 	for i := range j.Scenario.Steps {
 		j.Steps[i].Pause = true
 	}
-	table := feature.New(feature.Config{Topics: topics(""), Sites: probe.Sites(), StandIns: len(probe.Functions()), Code: true, Symptoms: true, Blind: true})
+	table := feature.New(feature.Config{Topics: topics(""), Sites: probe.Sites(), Guesses: len(probe.Functions()), Code: true, Symptoms: true, Blind: true})
 	wants := &monitor.Wants{Known: &table.Known}
 	e.request.Alive(j.Scenario.Format())
 	if e.current, err = e.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {

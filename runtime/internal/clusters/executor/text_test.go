@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheTextGrowsWithTheRun(t *testing.T) {
-	whole, err := scenario.Parse([]byte(`ijongo scenario 1
+	whole, err := scenario.Parse([]byte(`ijongo scenario 3 for a cluster
 set engine = e1
 at 1s: kill a for 1s, seed 257
 when elected: wait

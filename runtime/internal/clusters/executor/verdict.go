@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/migrate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -74,7 +74,7 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 		f = &run.Failure{Check: control.HarnessCheck, Text: ended.String(), Facts: new(wire.Facts)}
 	}
 	var report string
-	if state := logline.FormerKey(f.State, e.Roster()); state != f.State {
+	if state := migrate.FormerKey(f.State, e.Roster()); state != f.State {
 		f.Former = probe.ViolationKey(f.Check, state)
 	}
 	if f.State == "" && (f.Check == control.ExitCheck || f.Check == control.HarnessCheck || f.Check == control.AnnotationCheck) {

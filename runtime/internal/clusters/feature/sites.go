@@ -19,7 +19,7 @@ type siteTable struct {
 	numbered map[scenario.State]int
 
 	// The sites that are states belong to one of these topics.
-	standIns, symptoms, aimed Topic
+	guesses, symptoms, aimed Topic
 }
 
 // A pool is the sites of some kinds. Each pool has its share of the delays, however many sites it has.
@@ -55,7 +55,7 @@ type SiteVisits struct {
 func (t *Table) initSites() {
 	t.bySite = make([]*Feature, len(t.Sites))
 	t.gapsIn = map[string]int{}
-	t.standIns, t.symptoms, t.aimed = Topic{Weight: 1}, Topic{Weight: 1}, Topic{Weight: 1, Written: true}
+	t.guesses, t.symptoms, t.aimed = Topic{Weight: 1}, Topic{Weight: 1}, Topic{Weight: 1, Written: true}
 	for i := range t.Sites {
 		if t.Sites[i].Kind == probe.SiteGap {
 			t.gaps = append(t.gaps, int32(i))
@@ -71,8 +71,8 @@ func (t *Table) topicAt(site int) *Topic {
 	switch s := &t.Sites[site]; {
 	case t.Aimed[s.Func]:
 		return &t.aimed
-	case site < t.StandIns:
-		return &t.standIns
+	case site < t.Guesses:
+		return &t.guesses
 	case t.Symptoms && (s.Kind == probe.SiteLog || s.Kind == probe.SiteError):
 		return &t.symptoms
 	}

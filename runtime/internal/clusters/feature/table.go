@@ -18,7 +18,7 @@ type Config struct {
 	Topics []Topic
 	Sites  []probe.Site
 
-	StandIns int             // the first sites are entries of functions that stand in for annotations
+	Guesses  int             // the first sites are entries of functions that are guessed states
 	Aimed    map[string]bool // the functions whose sites count as written states
 	Symptoms bool            // log calls and error paths are states
 	Code     bool            // gaps, new code and new results are features; a goal has only its own

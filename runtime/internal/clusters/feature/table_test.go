@@ -173,7 +173,7 @@ func TestKindsOfSites(t *testing.T) {
 		{Kind: probe.SiteLock, gap: true, want: Gap},
 		{want: Code},
 	}
-	c := Config{StandIns: 1, Aimed: map[string]bool{"aimed": true}, Symptoms: true, Code: true}
+	c := Config{Guesses: 1, Aimed: map[string]bool{"aimed": true}, Symptoms: true, Code: true}
 	for _, s := range sites {
 		c.Sites = append(c.Sites, s.Site)
 	}

@@ -39,7 +39,7 @@ func Climb(r *run) {
 	}
 	c.resets = true // otherwise TCP delivers what was sent during a partition, and no server falls behind
 	c.next = c.Table.NextStage(c.plan.Suspicion)
-	c.holdGoroutine()
+	c.delayGoroutine()
 	for c.next != nil && c.passNext() {
 		c.next = c.Table.NextStage(c.plan.Suspicion)
 		if r.faults.outage && c.oneIn(2) { // the checks without that machine may pass the other stages
@@ -52,9 +52,9 @@ func Climb(r *run) {
 	r.waitUntil(r.faults.disturbed)
 }
 
-// holdGoroutine delays the goroutine that has passed a stage at the end of the prefix, so that the next stage can come
+// delayGoroutine delays the goroutine that has passed a stage at the end of the prefix, so that the next stage can come
 // before it goes on. It does so in half of the runs, and in most if the next stage has to come before something else.
-func (c *climber) holdGoroutine() {
+func (c *climber) delayGoroutine() {
 	if c.last().When == nil || !c.run.going() || !c.run.faults.mayPause() {
 		return
 	}

@@ -86,7 +86,7 @@ func TestACrashLastsForTheStagesAfterIt(t *testing.T) {
 	}
 }
 
-func TestAClimbHoldsTheGoroutineOnlyIfItMayPause(t *testing.T) {
+func TestAClimbDelaysTheGoroutineOnlyIfItMayPause(t *testing.T) {
 	for faults, want := range map[fault.Class]bool{fault.Kill: false, fault.Kill | fault.Pause: true} {
 		p, held := climber(t, testcluster.Servers(3, faults), feature.Topic{Stage: new(probe.Stage)}), false
 		for range 10 {
@@ -94,7 +94,7 @@ func TestAClimbHoldsTheGoroutineOnlyIfItMayPause(t *testing.T) {
 			held = held || o.Scenario.Steps[0].Verb == scenario.Delay
 		}
 		if held != want {
-			t.Errorf("with the faults %v, a goroutine is held: %v", faults, held)
+			t.Errorf("with the faults %v, a goroutine is delayed: %v", faults, held)
 		}
 	}
 }

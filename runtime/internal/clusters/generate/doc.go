@@ -41,7 +41,7 @@
 // A run for a suspicion climbs (climb.go): it tries approaches to the next stage until that comes, and then goes on to the
 // one after it. An approach is the event that the stage names, the steps that have led to its place in another run, a
 // wait, a fault (approaches.go), or some requests (climb_calls.go). No visit of a stage can claim a step, so a goroutine
-// is held at a stage only at the end of a prefix.
+// is delayed at a stage only at the end of a prefix.
 //
 // # The sweep
 //
@@ -55,7 +55,7 @@
 // A case is hit only when its run has passed the checks. So a run that has tried an open case, or has reached a
 // new state or result, always ends with the recovery and the views (views.go).
 //
-// A crash may erase a failure before a check sees it. So a third of the runs of the mutators random, calls and sites,
+// A crash may erase a failure before a check sees it. So a third of the runs of the arms random, calls and sites,
 // and two thirds of those of gaps, have no step that crashes a server. And if a crash has interrupted a wait, the
 // next run may play only the steps before that crash.
 //

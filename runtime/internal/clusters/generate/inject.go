@@ -236,10 +236,10 @@ func (in *injector) hold(f *feature.Feature) {
 		callee = c.machine
 	}
 	in.run.await(a, in.between(harnessActs, 4*harnessActs), monitor.Wants{})
-	held := in.holdFurther(f, further, callee, end)
+	delayed := in.delayFurther(f, further, callee, end)
 	for _, o := range rivals {
 		if in.at.Now < end {
-			in.rivalRequest(held, o, callee, o.latency()+harnessActs, monitor.Wants{})
+			in.rivalRequest(delayed, o, callee, o.latency()+harnessActs, monitor.Wants{})
 		}
 	}
 	if len(rivals) == 0 && !in.spares && !in.oneIn(4) {
@@ -254,29 +254,29 @@ func delayBy(d time.Duration) scenario.Action {
 	return scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: d, For: scenario.Open}
 }
 
-// holdFurther makes some requests while a goroutine is delayed at a gap, and delays them at other gaps until the
+// delayFurther makes some requests while a goroutine is delayed at a gap, and delays them at other gaps until the
 // same end. Each rival then closes a hole of all those gaps, which it returns.
-func (in *injector) holdFurther(first *feature.Feature, requests, machine int, end time.Duration) []*feature.Feature {
-	held := []*feature.Feature{first}
+func (in *injector) delayFurther(first *feature.Feature, requests, machine int, end time.Duration) []*feature.Feature {
+	delayed := []*feature.Feature{first}
 	for ; requests > 0 && in.run.going(); requests-- {
 		o := in.caller.swarm.next(in.caller.keepsObject)
-		isHeld := slices.ContainsFunc(held, func(f *feature.Feature) bool { return in.owners[f] == o.declared })
-		if o.removes() || isHeld {
+		isDelayed := slices.ContainsFunc(delayed, func(f *feature.Feature) bool { return in.owners[f] == o.declared })
+		if o.removes() || isDelayed {
 			continue
 		}
 		var w monitor.Wants
 		in.Table.WatchGaps(in.RNG, &w)
-		f := in.rivalRequest(held, o, machine, o.latency()+harnessActs, w)
+		f := in.rivalRequest(delayed, o, machine, o.latency()+harnessActs, w)
 		if a := delayBy((end - in.at.Now).Round(100 * time.Microsecond)); f != nil && a.By > 0 && in.faults.mayDelay(a.By) {
 			f.Injections++
 			in.cases.attempt(f.Cases.Find(anyRival), nil)
-			held = append(held, f)
+			delayed = append(delayed, f)
 			in.run.await(a, harnessActs, monitor.Wants{})
 		} else if f != nil {
 			in.run.await(nothing, harnessActs, monitor.Wants{})
 		}
 	}
-	return held
+	return delayed
 }
 
 // rivalsOfDelay returns the operations to call while a goroutine is delayed at a feature.

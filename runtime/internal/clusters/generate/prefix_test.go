@@ -13,7 +13,7 @@ import (
 
 func parse(t *testing.T, steps string) *scenario.Scenario {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ var oneByOne = generate.Profile{Scenes: scenes(generate.OneByOne), Requests: tru
 func planOf(t *testing.T, requests string, views generate.Viewing) *generate.Plan {
 	t.Helper()
 	steps := "after 10ms: do " + strings.ReplaceAll(requests, "; ", " on a\nafter 10ms: do ") + " on a\nafter 10ms: wait\n"
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,22 +24,14 @@ const (
 
 // anonymize replaces the names of machines by M, in a line whose numbers are N already.
 func anonymize(line string, names spec.Roster) string {
-	return replaceNames(line, names, func(before, name, after string) bool {
+	return ReplaceNames(line, names, func(before, name, after string) bool {
 		// To replace fewer longer names would move the place where a long key is cut.
 		return len(name) > 1 && len(line) > maxKey || namesMachine(before, name, after)
 	})
 }
 
-// FormerKey returns the key that earlier releases have stored in place of one. They took
-// every occurrence of a name for the machine, but for "is a" and "not a".
-func FormerKey(gist string, names spec.Roster) string {
-	return replaceNames(gist, names, func(before, name, after string) bool {
-		return name != "a" || !strings.HasPrefix(after, " ") || !hasPattern(`\b(not|is) $`, before)
-	})
-}
-
-// replaceNames replaces those occurrences of the names by M for which isName reports true.
-func replaceNames(line string, names spec.Roster, isName func(before, name, after string) bool) string {
+// ReplaceNames replaces those occurrences of the names by M for which isName reports true.
+func ReplaceNames(line string, names spec.Roster, isName func(before, name, after string) bool) string {
 	for _, name := range names[1:] {
 		name = regexp.MustCompile(`\d+(-\d+)*`).ReplaceAllString(name, "N")
 		var b strings.Builder

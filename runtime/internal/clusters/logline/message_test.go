@@ -40,28 +40,6 @@ func TestGist(t *testing.T) {
 	}
 }
 
-// TestGistKeepsWords has machines whose names are words. Earlier releases have replaced those too.
-func TestGistKeepsWords(t *testing.T) {
-	names := spec.Roster{spec.HarnessName, "a", "b", "t", "leader"}
-	for _, c := range []struct{ line, want, former string }{
-		{"a heartbeat from a peer", "a heartbeat from a peer", "M heartbeat from M peer"},
-		{"b got a stale vote from a", "M got a stale vote from M", "M got M stale vote from M"},
-		{"a got a stale vote from b", "M got a stale vote from M", "M got M stale vote from M"},
-		{"a failed to read a closed file", "M failed to read a closed file", "M failed to read M closed file"},
-		{"a: peer a rejects a lease", "M: peer M rejects a lease", "M: peer M rejects M lease"},
-		{"a exits: this is a bug", "M exits: this is a bug", "M exits: this is a bug"},
-		{"leader can't reach the leader", "M can't reach the leader", "M can'M reach the M"},
-	} {
-		got := Key(c.line, names)
-		if former := FormerKey(got, names); got != c.want || former != c.former {
-			t.Errorf("%q gives %q and formerly %q, want %q and %q", c.line, got, former, c.want, c.former)
-		}
-	}
-	if got := Key("1 lacks index 17", spec.Roster{spec.HarnessName, "1", "2"}); got != "lacks index N" {
-		t.Errorf("with numbers as names: %q", got)
-	}
-}
-
 func TestLastMessage(t *testing.T) {
 	for output, want := range map[string]string{
 		"":                                     "",
@@ -83,5 +61,26 @@ func TestLastMessage(t *testing.T) {
 		if got := strings.Join(Last(output), "|"); got != want {
 			t.Errorf("lastMessage(%q) = %q, want %q", output, got, want)
 		}
+	}
+}
+
+// TestGistKeepsWords has machines whose names are words.
+func TestGistKeepsWords(t *testing.T) {
+	names := spec.Roster{spec.HarnessName, "a", "b", "t", "leader"}
+	for _, c := range []struct{ line, want string }{
+		{"a heartbeat from a peer", "a heartbeat from a peer"},
+		{"b got a stale vote from a", "M got a stale vote from M"},
+		{"a got a stale vote from b", "M got a stale vote from M"},
+		{"a failed to read a closed file", "M failed to read a closed file"},
+		{"a: peer a rejects a lease", "M: peer M rejects a lease"},
+		{"a exits: this is a bug", "M exits: this is a bug"},
+		{"leader can't reach the leader", "M can't reach the leader"},
+	} {
+		if got := Key(c.line, names); got != c.want {
+			t.Errorf("%q gives %q, want %q", c.line, got, c.want)
+		}
+	}
+	if got := Key("1 lacks index 17", spec.Roster{spec.HarnessName, "1", "2"}); got != "lacks index N" {
+		t.Errorf("with numbers as names: %q", got)
 	}
 }

@@ -10,5 +10,5 @@
 // makes, and its replay needs no monitor.
 //
 // What the machines call must not allocate or take simulated time. That rules out the hash functions
-// of package ijon, which note their arguments in a run of a search.
+// of package probe, which note their arguments in a run of a search.
 package monitor

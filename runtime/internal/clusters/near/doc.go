@@ -2,7 +2,7 @@
 
 // Package near lists the scenarios that differ from one scenario by a single edit, or by two.
 //
-// The mutators of a search draw their steps while a run is in progress, and so know only the steps that a search
+// The arms of a search draw their steps while a run is in progress, and so know only the steps that a search
 // writes. A person's scenario may have any cue and target. So an [Edit] changes only the text, and the result is
 // played as a whole, with all checks.
 //

@@ -17,7 +17,7 @@ import (
 // around returns the neighborhood of some steps in the store, all of which have acted.
 func around(t *testing.T, faults fault.Class, survey Survey, steps ...string) *Neighborhood {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + strings.Join(steps, "\n")))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + strings.Join(steps, "\n")))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -68,12 +67,7 @@ func factsOf(check string, causes []any) (facts wire.Facts) {
 }
 
 func isKnown(c *spec.Spec, check, state, detail string) bool {
-	return c.IsKnown(check+": "+detail) || state != "" && knownIn(c, check, state)
-}
-
-// knownIn reports whether the key of a failure is known, also as earlier releases had it.
-func knownIn(c *spec.Spec, check, state string) bool {
-	return c.Known != nil && (c.IsKnown(probe.ViolationKey(check, state)) || c.IsKnown(probe.ViolationKey(check, logline.FormerKey(state, c.Roster()))))
+	return c.IsKnown(check+": "+detail) || state != "" && c.IsKnown(probe.ViolationKey(check, state))
 }
 
 // end ends the run with a failure.

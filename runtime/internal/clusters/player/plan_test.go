@@ -46,7 +46,7 @@ func schedules(c *spec.Spec, f func(input []byte, p *plan)) {
 }
 
 // steps is the text of a scenario.
-func steps(lines string) []byte { return []byte("ijongo scenario 1\n" + lines) }
+func steps(lines string) []byte { return []byte("ijongo scenario 3 for a cluster\n" + lines) }
 
 // The search injects no fault of a process on a machine that is about to have none.
 func TestCrashes(t *testing.T) {

@@ -62,7 +62,7 @@ func (r *reporter) systemCall(c abi.Call) abi.Spare {
 
 // delay puts the calling goroutine to sleep, if it is the one that the experiment holds back.
 func (r *reporter) delay(m int, goroutine uint32) {
-	if x := &r.block.Experiment; x.Held != 0 && x.Held == goroutine && x.Machine == m && x.Within(Now()) {
+	if x := &r.block.Experiment; x.Delayed != 0 && x.Delayed == goroutine && x.Machine == m && x.Within(Now()) {
 		sleepUntil(x.Until)
 	}
 }

@@ -102,7 +102,7 @@ func golden(verbs map[scenario.Verb]int) []byte {
 			h := sha256.New()
 			for seed := 0; seed < 6*len(inputSizes); seed++ {
 				converted := s.convert(mask, stored(seed, inputSizes[seed%len(inputSizes)]))
-				h.Write(converted.Format())
+				h.Write(asVersion1(converted))
 				for _, step := range converted.Steps {
 					fmt.Fprintln(h, int64(step.For), int64(step.By)) // the text of some verbs leaves them out
 					verbs[step.Verb]++
@@ -139,4 +139,9 @@ func TestGolden(t *testing.T) {
 			t.Errorf("no input has the verb %v", verb)
 		}
 	}
+}
+
+// asVersion1 returns the text of a scenario with the first line that it had when the golden files were written.
+func asVersion1(s *scenario.Scenario) []byte {
+	return bytes.Replace(s.Format(), []byte(scenario.ForCluster.FirstLine()), []byte("ijongo scenario 1"), 1)
 }

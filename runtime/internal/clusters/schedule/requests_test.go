@@ -74,7 +74,7 @@ func goldenCalls() []byte {
 			c, h := s.spec(masks[0]), sha256.New()
 			c.Operations, c.LongestOutage = all[first:], scope.DefaultOutage
 			for seed := 0; seed < 4*len(inputSizes); seed++ {
-				h.Write(decode(c, storedCalls(seed, inputSizes[seed%len(inputSizes)])).Scenario().Format())
+				h.Write(asVersion1(decode(c, storedCalls(seed, inputSizes[seed%len(inputSizes)])).Scenario()))
 			}
 			fmt.Fprintf(&b, "%v from %s %x\n", s, all[first].Name, h.Sum(nil)[:8])
 		}

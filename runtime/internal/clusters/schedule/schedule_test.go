@@ -72,7 +72,7 @@ func TestWithoutOne(t *testing.T) {
 // TestWiden: a window for aimed code stays open until the next one of its kind on the same
 // machine. The machine is down as long as the schedule says, whenever that is.
 func TestWiden(t *testing.T) {
-	s, err := scenario.Parse([]byte(`ijongo scenario 1
+	s, err := scenario.Parse([]byte(`ijongo scenario 3 for a cluster
 until 9s
 from 2s to 3s when aimed on a: kill it
 from 3s to 4s when aimed on a: delay it by 1ms

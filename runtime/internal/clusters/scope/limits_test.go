@@ -69,7 +69,7 @@ func TestGrace(t *testing.T) {
 // stepOf returns the step with some action, after a trigger.
 func stepOf(t *testing.T, action string) scenario.Step {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nwhen elected: " + action))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nwhen elected: " + action))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -106,7 +106,7 @@ func (c *campaign) hasPlayed(s *scenario.Scenario) bool {
 }
 
 // The release 3756d54 stored sequences of requests in this form, without machines and a seed.
-const sequence = `ijongo scenario 1
+const sequence = `ijongo scenario 3 for a cluster
 watch all
 set codecs = on
 
@@ -120,7 +120,7 @@ func TestTheSequencesOfAnEarlierReleaseAreAdopted(t *testing.T) {
 	model, stored := testcluster.Store(), parse(t, sequence)
 	model.Codecs = true
 	c := start(t, model, 1, atOnce)
-	for range 8 { // a mutator may edit one before it is played
+	for range 8 { // an arm may edit one before it is played
 		c.adopt(stored)
 	}
 	if !c.runUntil(500, func() bool { return c.hasPlayed(stored) }) || c.report().Steering.Adopted == 0 {
@@ -129,7 +129,7 @@ func TestTheSequencesOfAnEarlierReleaseAreAdopted(t *testing.T) {
 }
 
 func TestAnAimedSearchAdoptsThePrefixesOfItsSites(t *testing.T) {
-	stored := parse(t, "ijongo scenario 1\nseed 7\nwatch all\nat 1s: do Create bucket=red on a\nafter 5ms: do Put bucket=red size=0 on a\n"+
+	stored := parse(t, "ijongo scenario 3 for a cluster\nseed 7\nwatch all\nat 1s: do Create bucket=red on a\nafter 5ms: do Put bucket=red size=0 on a\n"+
 		"when func "+testcluster.SiteFunc+" after `"+testcluster.Statement(testcluster.PutGap)+"`: wait, seed 0\n")
 	aimed := func(c *Config) { c.Features.Aimed = map[string]bool{testcluster.SiteFunc: true} }
 	c := start(t, testcluster.Store(), 1, withGoal("none"), aimed, atOnce).adopt(stored)
@@ -174,7 +174,7 @@ func TestScenariosThatNoLongerApplyAreIgnored(t *testing.T) {
 	} {
 		model := testcluster.Store()
 		model.Spec.Faults, model.Spec.Grace = fault.Kill|fault.Stop, 20*time.Second
-		c := start(t, model, 1).adopt(parse(t, "ijongo scenario 1\n"+strings.ReplaceAll(text, "; ", "\n")))
+		c := start(t, model, 1).adopt(parse(t, "ijongo scenario 3 for a cluster\n"+strings.ReplaceAll(text, "; ", "\n")))
 		if got := len(c.Table().All(feature.Stored)) > 0; got != want {
 			t.Errorf("%.60q is adopted: %v", text, got)
 		}

@@ -42,7 +42,7 @@ func TestShortRunsLeaveRoomForOtherRuns(t *testing.T) {
 	settings := map[string]bool{}
 	var early, busy int
 	for _, r := range start(t, model, 1).run(runs).played[opening:] {
-		if r.Mutator != "random" {
+		if r.Arm != "random" {
 			continue
 		}
 		seeds[r.Scenario.Seed] = true
@@ -64,7 +64,7 @@ func TestRunsShareFewSeedsWithoutSnapshots(t *testing.T) {
 	model.Snapshots = false
 	runs := map[uint64]int{}
 	for _, r := range start(t, model, 1).run(100).played {
-		if r.Mutator == "random" {
+		if r.Arm == "random" {
 			runs[r.Scenario.Seed]++
 		}
 		if n := runs[r.Scenario.Seed]; n > 3 {

@@ -5,12 +5,12 @@
 // goes on from such states. So a bug that needs twelve unlikely steps can be reached one step at a time, whereas a
 // random search needs luck twelve times in the same run. A scenario grows to at most 400 steps. The loop is:
 //
-//	pick the mutator that lacks most of its share of the cost          mutators.go, shares.go
+//	pick the arm that lacks most of its share of the cost          arms.go, shares.go
 //	if it needs one, pick a rare feature and its cheapest scenario     package feature
 //	play the plan; draw each further step while it runs                package generate
 //	keep the scenario for each feature that is new, or now cheaper     package feature
 //
-// A mutator is a name and a fixed weight for a source of plans. A source says itself whether it has work. There
+// An arm is a name and a fixed weight for a source of plans. A source says itself whether it has work. There
 // are six types of source:
 //
 //	fresh.go   runs of a new cluster
@@ -42,14 +42,14 @@
 //	stages    plays the way to a stage of a suspicion, or starts a new cluster, and works towards the next stages
 //	episodes  repeats and varies the steps that lead to a goal, if there is one
 //
-// A mutator with little work, such as changes without an open case, leaves most of its share to the others. With
+// An arm with little work, such as changes without an open case, leaves most of its share to the others. With
 // -goal, only the states of that goal and the annotations that its stages name count as written (see package feature),
 // and changes, gaps, sites and revisit are off. A suspicion can be wrong, so random and outage do not seek its stages.
 //
 // The search does not splice or trim scenarios, mutate them as bytes, or adapt the shares to finds. In measurements
 // with few seeds, none of that finds bugs sooner.
 //
-// To add a mutator, give it a row in mutators.go. Keep it only if the search is worse without it, on real servers.
+// To add an arm, give it a row in arms.go. Keep it only if the search is worse without it, on real servers.
 // The doc comment of bench says how to measure that.
 //
 // # Sizes of runs

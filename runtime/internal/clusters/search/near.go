@@ -2,7 +2,7 @@
 
 package search
 
-// Near is the name of the mutator whose runs the Editor makes.
+// Near is the name of the arm whose runs the Editor makes.
 const Near = "near"
 
 // An Editor makes the runs of [Near].

@@ -36,7 +36,7 @@ type Config struct {
 	Faults   int    // as in generate.Config
 
 	Mode    wire.SteerMode
-	Without []string // the mutators and rules that it leaves out
+	Without []string // the arms and rules that it leaves out
 	Goal    bool     // the user has said where to look
 	AtOnce  bool     // it uses its corpus from the first run on
 
@@ -54,7 +54,7 @@ type Search struct {
 	board
 	cluster   Cluster
 	generator *generate.Generator
-	mutators  []*mutator
+	arms      []*arm
 	trial     *dueTrial // the next run, or nil
 
 	usual float64 // the mean cost of a run of a new cluster, or 0 before the first
@@ -75,7 +75,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
 		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,
 	})
-	s.mutators = slices.DeleteFunc(newMutators(), func(m *mutator) bool { return !s.uses(m) })
+	s.arms = slices.DeleteFunc(newArms(), func(m *arm) bool { return !s.uses(m) })
 	return s, nil
 }
 
@@ -85,7 +85,7 @@ func (s *Search) Table() *feature.Table { return s.table }
 // A Result is what has come of a run.
 type Result struct {
 	Scenario *scenario.Scenario // makes the same run, as far as that went; nil for a run of the Editor
-	Mutator  string
+	Arm      string
 	Finds    []Find
 
 	KeepAsBase func() trial.Base // nil if no trial can repeat the run
@@ -93,7 +93,7 @@ type Result struct {
 
 // A Find is a scenario that belongs in the corpus on disk.
 type Find struct {
-	For      string // the state that it reaches, or the mutator that has made it
+	For      string // the state that it reaches, or the arm that has made it
 	Scenario *scenario.Scenario
 }
 
@@ -107,13 +107,13 @@ func (s *Search) Run() (Result, error) {
 	if req.plan == nil {
 		cost, err := s.Editor.Edit()
 		s.charge(m, cost, false)
-		return Result{Mutator: m.name}, err
+		return Result{Arm: m.name}, err
 	}
 	return s.play(m.name, req, func(cost float64, found bool) { s.charge(m, cost, found) })
 }
 
 // play makes the run of a request that has a plan, and calls charge with its cost.
-func (s *Search) play(mutator string, req *request, charge func(cost float64, found bool)) (Result, error) {
+func (s *Search) play(arm string, req *request, charge func(cost float64, found bool)) (Result, error) {
 	plan := req.plan
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
@@ -141,12 +141,12 @@ func (s *Search) play(mutator string, req *request, charge func(cost float64, fo
 	for list := range generate.NumLists {
 		s.cases[list], s.open[list] = s.generator.Review(list)
 	}
-	r := Result{Scenario: o.Scenario, Mutator: mutator}
+	r := Result{Scenario: o.Scenario, Arm: arm}
 	if base, ok := o.Base(); ok {
 		r.KeepAsBase = func() trial.Base { return s.starter(base) }
 	}
 	for _, f := range store {
-		find := Find{For: mutator, Scenario: f.Prefix()}
+		find := Find{For: arm, Scenario: f.Prefix()}
 		if f.Topic != nil && f.Trigger != nil {
 			find.For = f.Trigger.String()
 		}
@@ -230,10 +230,10 @@ func (s *Search) CouldMake(stored *scenario.Scenario) bool {
 // Describe adds the state of the search to a report.
 func (s *Search) Describe(r *wire.Stats) {
 	total := 1.0
-	for _, m := range s.mutators {
+	for _, m := range s.arms {
 		total += m.cost
 	}
-	for _, m := range s.mutators {
+	for _, m := range s.arms {
 		if m.weights[s.workload] > 0 && (m.name != Near || m.runs > 0) {
 			r.Arms = append(r.Arms, wire.Arm{Name: m.name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
 		}

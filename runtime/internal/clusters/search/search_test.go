@@ -108,8 +108,8 @@ func TestAGoalShiftsTheOperations(t *testing.T) {
 }
 
 // The shares come from the table, so this holds for any weights. A max that never stops rising must not take
-// the time of the other mutators.
-func TestMutatorsGetTheirShares_Slow(t *testing.T) {
+// the time of the other arms.
+func TestArmsGetTheirShares_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	for workload, operations := range map[generate.Workload]bool{generate.NoRequests: false, generate.AllRequests: true} {
 		model := testcluster.Lock(100)
@@ -118,11 +118,11 @@ func TestMutatorsGetTheirShares_Slow(t *testing.T) {
 			model.Spec.Operations = testcluster.Operations()
 		}
 		c, sum := start(t, model, 1).run(500), 0.0
-		for _, m := range c.mutators {
+		for _, m := range c.arms {
 			sum += m.weights[workload]
 		}
-		for _, m := range c.mutators {
-			// A mutator that starts from a feature loses its turn while none suits it, and the sweep ends.
+		for _, m := range c.arms {
+			// An arm that starts from a feature loses its turn while none suits it, and the sweep ends.
 			got, want := c.arm(m.name).Share, m.weights[workload]/sum
 			_, sweeps := m.source.(openCases)
 			_, fresh := m.source.(freshRuns)
@@ -135,20 +135,20 @@ func TestMutatorsGetTheirShares_Slow(t *testing.T) {
 
 func TestWithout(t *testing.T) {
 	var all []string
-	for _, m := range newMutators() {
+	for _, m := range newArms() {
 		all = append(all, m.name)
 		c := start(t, shaped(shapes["no limits"]), 1, func(c *Config) { c.Without = []string{m.name} }).run(30)
 		for _, r := range c.played {
-			if r.Mutator == m.name {
+			if r.Arm == m.name {
 				t.Fatalf("%s has made a run", m.name)
 			}
 		}
 	}
-	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != "random" {
-		t.Errorf("without all mutators %s makes the runs", c.played[2].Mutator)
+	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Arm != "random" {
+		t.Errorf("without all arms %s makes the runs", c.played[2].Arm)
 	}
 	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = generate.RuleNames }).run(30)
-	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no mutator "splce"`) {
+	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no arm "splce"`) {
 		t.Errorf("the error for an unknown name is %v", err)
 	}
 }
@@ -158,7 +158,7 @@ func TestOutagesKeepToTheirShare(t *testing.T) {
 	model := testcluster.Lock(100)
 	model.Spec.LongestOutage = time.Minute
 	c, weight, sum := start(t, model, 1).run(600), 0.0, 0.0
-	for _, m := range c.mutators {
+	for _, m := range c.arms {
 		sum += m.weights[generate.NoRequests]
 		if m.makesOutages() {
 			weight = m.weights[generate.NoRequests]

@@ -7,9 +7,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 )
 
-// A source plans the runs of one mutator.
+// A source plans the runs of one arm.
 type source interface {
-	// demand returns a factor for the mutator's weight. It is 0 while the source has no work.
+	// demand returns a factor for the arm's weight. It is 0 while the source has no work.
 	demand(b *board) float64
 	// next returns the next run, or nil if no feature suits the source.
 	next(b *board) *request

@@ -40,7 +40,7 @@ func TestTheSweepEnds(t *testing.T) {
 			t.Errorf("%d of %d %s are checked", n, c.cases[l], list)
 		}
 	}
-	for _, m := range c.mutators {
+	for _, m := range c.arms {
 		if _, sweeps := m.source.(openCases); sweeps && (m.runs == 0 || m.demand(&c.board) > 0.5) {
 			t.Errorf("%s has made %d runs, and its demand is %.2f", m.name, m.runs, m.demand(&c.board))
 		}
@@ -68,7 +68,7 @@ func TestOtherSearchesDoOtherCases(t *testing.T) {
 				repeated++
 			}
 		}
-		// The other mutators do not go by the sweep, and may happen to repeat a case.
+		// The other arms do not go by the sweep, and may happen to repeat a case.
 		if len(after) < 40 || 4*repeated > len(after) {
 			t.Errorf("%s repeats %d of its %d cases", name, repeated, len(after))
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/trial"
 )
 
-// trialRun stands for the mutator of a trial. The planner of trials has a budget of its own.
+// trialRun stands for the arm of a trial. The planner of trials has a budget of its own.
 const trialRun = "trial"
 
 // A dueTrial is one that has been ordered.

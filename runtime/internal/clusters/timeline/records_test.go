@@ -87,7 +87,7 @@ func TestActionText(t *testing.T) {
 		{"at 1s: heal", ">", "heal"},
 		{"from 1s to 2s when rare on a: kill it", "a>", "from 1s to 2s when rare on a: kill it"},
 	} {
-		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + test.line))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + test.line))
 		if err != nil {
 			t.Fatal(err)
 		}

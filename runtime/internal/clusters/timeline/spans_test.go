@@ -37,7 +37,7 @@ func checkSpans(t *testing.T, spans []wire.Span, want string) {
 }
 
 func TestFaults(t *testing.T) {
-	s, err := scenario.Parse([]byte(`ijongo scenario 1
+	s, err := scenario.Parse([]byte(`ijongo scenario 3 for a cluster
 at 0s: join c in 1s
 at 1s: pause a for 5s
 at 2s: powercut a for 1s

@@ -24,7 +24,7 @@ type Limit = struct {
 	Bytes bool // it bounds a number of bytes
 }
 
-// Found is what the build has found, the most promising first. Package ijon sets it when it is
+// Found is what the build has found, the most promising first. Package probe sets it when it is
 // initialized, and tests may change it.
 var Found struct {
 	Names  []string

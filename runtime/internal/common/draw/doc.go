@@ -5,7 +5,7 @@
 //
 // Each place in that code has a [Stream] for each node. The n-th number of a stream is a hash of the run's
 // seed, the place, the node and n. So deleting an event, or adding a loop to another function, changes few of the
-// numbers, and never those of ijon.Rand, on which saved inputs depend.
+// numbers, and never those of probe.Rand, on which saved inputs depend.
 //
 // There is one run in a process at a time. The code under test may have goroutines, even ones that outlive
 // their run, so every function is safe for concurrent use.

@@ -38,7 +38,7 @@ func Reserve() func(wire.Record) {
 	return func(r wire.Record) { *later = append(*later, r) }
 }
 
-// annotationMark begins the line with which package ijon logs the value of an annotation.
+// annotationMark begins the line with which package probe logs the value of an annotation.
 const annotationMark = "    ijon "
 
 // Records returns the records of a [Typed] run, and nil for any other. A line that the run has logged is a record too.

@@ -19,7 +19,7 @@ func KnownBy(pattern string) func(*Failure) bool {
 	}
 	return func(f *Failure) bool {
 		key := probe.ViolationKey(f.Check, f.State)
-		return class(&wire.Outcome{Key: key, Former: f.Former, Check: f.Check, Text: "violated: " + key + "\n" + f.Text + "\n"}) == wire.Known
+		return class(&wire.Outcome{Key: key, Check: f.Check, Text: "violated: " + key + "\n" + f.Text + "\n"}) == wire.Known
 	}
 }
 

@@ -9,10 +9,14 @@
 // To add a check:
 //
 //  1. Write its type in a file of its own, as proposed.go does. A run gets a new value of that type.
-//  2. Give it a name and a row in table.go. If a harness has to ask for it, add a field to [Declared], and a method
-//     that sets it to runtime/nodes/checks.go.
-//  3. Test it on a list of events, as proposed_test.go does.
-//  4. Add its headline to the table in cmd/internal/failure/symptom/headline.go.
+//  2. Give it a name and a row in table.go. The row says which events it hears, and when a run has given it something
+//     to judge. Without that, a run in which nothing happens counts as a pass of the check.
+//  3. Test it on a list of events, as proposed_test.go does. One of them has the bug that only this check finds.
+//  4. If a harness has to ask for it, add a field to [Declared], and a method to runtime/nodes/checks.go that calls
+//     mayDeclare and sets the field. Test that method with testRules in runtime/nodes/checks_test.go.
+//  5. Add a row to the table of checks in docs/reference/nodes.md.
+//  6. Add its headline to the table in cmd/internal/failure/symptom/headline.go. If its message quotes values of the
+//     user, also list it in quotingChecks of cmd/internal/engine/nodes/causes, or each value counts as another bug.
 //
 // Deadlocks, hangs, leaked goroutines, data races and storms of messages are not found here, because that takes the
 // scheduler or further steps. Package environment does it. Their names are in table.go too.

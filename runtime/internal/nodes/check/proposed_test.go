@@ -12,3 +12,14 @@ func TestOnlyProposed(t *testing.T) {
 		OnlyProposed+": in slot 4, b decides 2 (of type int), which is neither the ID of a request nor was passed to env.Proposed")
 	play(Declared{}, decides(b, 4, 2)).wantFailure(t, "")
 }
+
+func TestOnlyProposedHasASubjectAfterADecision(t *testing.T) {
+	d := Declared{OnlyProposed: true}
+	r := play(d, gets(a, write))
+	if r.HadSubject(&d, OnlyProposed) {
+		t.Error("a request is a subject")
+	}
+	if !r.then(decides(a, 0, uint64(1))).HadSubject(&d, OnlyProposed) {
+		t.Error("a decision is no subject")
+	}
+}

@@ -38,8 +38,8 @@ func (c returns) stall(p *Poll) *Stall {
 	return nil
 }
 
-// writesToFailedReader reports whether a node is in a Write whose reader has stopped at an error. Unless the reader closes the
-// stream or the writer has an error too, nothing tells the library to end that call.
+// writesToFailedReader reports whether a node is in a Write whose reader has stopped at an error. Unless the reader
+// closes the stream or the writer has an error too, nothing tells the library to end that call.
 func (c returns) writesToFailedReader(node int) bool {
 	return slices.ContainsFunc(c.history.flows, func(f *flow) bool {
 		return f.from == node && f.writing != nil && f.readFailed && !f.back.readFailed && !f.back.isLeft

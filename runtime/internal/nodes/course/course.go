@@ -41,9 +41,8 @@ func ExpectationOf(s *scenario.Scenario) Expectation {
 	return ExpectsOther
 }
 
-// DefersDeadlock reports whether a run looks for a deadlock only after its other checks. A scenario without the line
-// "work" may have been saved with the failure of such a check, and has to fail in that way again.
-func (e Expectation) DefersDeadlock(p Pace) bool { return e == ExpectsOther && !p.TakesTime() }
+// DefersDeadlock reports whether a run looks for a deadlock only after its other checks.
+func (e Expectation) DefersDeadlock(r Rules) bool { return e == ExpectsOther && !r.DeadlockFirst }
 
 // A Pace says how the work of nodes unfolds between the steps. In the zero Pace nodes work in no time, and get an event
 // only when all their goroutines are blocked. That is the meaning of a scenario without the lines "work" and "preempt".

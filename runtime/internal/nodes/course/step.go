@@ -25,8 +25,8 @@ type Step struct {
 	// Trigger is the visit for which a When step waits. Only visits by Nodes count.
 	Trigger Trigger
 
-	// AtVisit marks the action in "when ...: kill it", if its verb has [nemesis.Interrupts]. It takes effect from the visit on,
-	// in the middle of the node's work. Other steps act only after the node has returned.
+	// AtVisit marks the action in "when ...: kill it", if its verb has [nemesis.Interrupts]. It takes effect from the
+	// visit on, in the middle of the node's work. Other steps act only after the node has returned.
 	AtVisit bool
 
 	// Kind, if set, makes Lose and Postpone take every message of that kind, until a Release or Heal.

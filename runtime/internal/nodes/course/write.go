@@ -25,7 +25,7 @@ func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 	}
 	away := c.Away.target(noOtherEnd, setup.Nodes)
 	return &scenario.Scenario{
-		OfNodes: true, Seed: c.Seed, Work: c.Pace.Work, Preempt: c.Pace.Preempt, Everywhere: c.Pace.Everywhere,
+		Engine: scenario.ForNodes, Seed: c.Seed, Work: c.Pace.Work, Preempt: c.Pace.Preempt, Everywhere: c.Pace.Everywhere,
 		Set: setup.Choices(), Without: away, Steps: p.Steps,
 	}, p
 }

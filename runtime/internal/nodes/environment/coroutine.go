@@ -24,7 +24,8 @@ type coroutine struct {
 	panicked *run.Panic
 }
 
-// call does a task, or for a task of the kind resuming the rest of the held one. It returns when the task is done or held.
+// call does a task, or for a task of the kind resuming the rest of the delayed one. It returns when the task is done or
+// delayed.
 func (p *Process) call(t task) {
 	w := p.machine.w
 	if t.kind == resuming {

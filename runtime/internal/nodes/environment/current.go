@@ -16,6 +16,7 @@ type current struct {
 	guide  Guide // or nil
 	seed   uint64
 	pace   course.Pace
+	rules  course.Rules
 	away   course.Set // the nodes that stay cut off in the first phase of the recovery
 
 	decoded course.Course // the memory for the course of a byte input
@@ -46,5 +47,5 @@ func (cur *current) honest(nodes course.Set) course.Set { return nodes &^ cur.sp
 
 // endsAtDeadlock reports whether a deadlock fails the run before its other checks do.
 func (cur *current) endsAtDeadlock() bool {
-	return !cur.course.Expects.DefersDeadlock(cur.pace)
+	return !cur.course.Expects.DefersDeadlock(cur.rules)
 }

@@ -69,7 +69,7 @@ func (p *Process) receive(from int, message any) {
 }
 
 // mightOvertake reports whether the next message from a sender has to wait. It does if the link keeps its order and
-// the previous message is still in Receive, where its goroutine may be held.
+// the previous message is still in Receive, where its goroutine may be delayed.
 func (m *machine) mightOvertake(from int) bool {
 	keepsOrder := from == m.id || !m.w.current.allows(nemesis.Reorderings)
 	return len(m.delays) > 0 && keepsOrder && m.process.receiving[from] > 0

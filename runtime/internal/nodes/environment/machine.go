@@ -160,7 +160,7 @@ func (m *machine) kill(c course.Crash) bool {
 func (m *machine) admitCrash() bool {
 	w := m.w
 	crashed := w.Processes.crashed | course.Only(m.id)
-	isBounded := w.current.pace.TakesTime() && w.current.spec.Tolerated > 0 && !w.current.hasFiles
+	isBounded := w.current.rules.SparesStateless && w.current.spec.Tolerated > 0 && !w.current.hasFiles
 	if isBounded && !w.current.spec.Tolerates(crashed) {
 		w.Tally.Spared = true
 		return false

@@ -9,9 +9,8 @@ import (
 
 // Large messages and records pile up on links, in files and in the nodes. These bounds keep a run within memory.
 const (
-	weighEvery = 24 << 20  // copied bytes between two measurements of the heap
-	fullHeap   = 96 << 20  // a search ends the steps of a run that holds more
-	mostHeap   = 256 << 20 // a run that holds more ends at once
+	weighEvery = 24 << 20 // copied bytes between two measurements of the heap
+	fullHeap   = 96 << 20 // a search ends the steps of a run that holds more
 )
 
 // weigh measures the memory that the run holds, if it has copied much since the last measurement. Its collections also
@@ -22,9 +21,9 @@ func (ms *messages) weigh() {
 	}
 	ms.weighAt = ms.copier.Large() + weighEvery
 	runtime.GC()
-	held := liveHeap() - min(ms.heapBefore, liveHeap())
-	ms.tally.Full = ms.tally.Full || held > fullHeap
-	if held > mostHeap && ms.current.pace.TakesTime() {
+	used := liveHeap() - min(ms.heapBefore, liveHeap())
+	ms.tally.Full = ms.tally.Full || used > fullHeap
+	if used > ms.current.rules.MostHeap {
 		// Large messages use up the memory before they fill a link. With twins, even an exchange of one message doubles.
 		if ms.network.Links.InFlight() >= leastInStorm && ms.current.spec.Twins == 0 {
 			ms.recovery.failIfMultiplying()

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/probe"
 )
 
@@ -60,8 +61,8 @@ func (w *World) play(c *course.Course, guide Guide, keepsLedger bool, describe f
 // host calls a function that plays a run, and returns the run's result.
 func (w *World) host(seed uint64, pace course.Pace, play func()) (*run.Failure, error) {
 	w.current.seed = seed
-	w.current.pace = pace
-	draw.SetEarlyDates(pace.TakesTime() || draw.HasEarlyTime()) // scenarios without the line "work" were recorded with late dates
+	w.current.pace, w.current.rules = pace, migrate.RulesOf(pace)
+	draw.SetEarlyDates(w.current.rules.EarlyDates || draw.HasEarlyTime())
 	defer draw.SetEarlyDates(false)
 	defer draw.SetOwnDisk(false)
 	w.oversee(seed, play)
@@ -121,7 +122,7 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	}
 	if w.Scheduler != nil {
 		w.scheduleChecks()
-		w.Scheduler.SameOrigin = w.current.pace.TakesTime()
+		w.Scheduler.SameOrigin = w.current.rules.SameOrigin
 		w.Scheduler.OnSpin(w.watchdog.onSpin)
 	} else if w.current.pace.TakesTime() {
 		draw.NodeSleeps = w.Processes.sleep

@@ -109,7 +109,7 @@ func (ps *Processes) LastKind(node int) string {
 	return m.lastKind
 }
 
-// isMidWork reports whether some node may be inconsistent: it is held, or has yet to fire the timers that became due
+// isMidWork reports whether some node may be inconsistent: it is delayed, or has yet to fire the timers that became due
 // meanwhile.
 func (ps *Processes) isMidWork() bool {
 	for id := range ps.wereDelayed.Each {
@@ -166,7 +166,7 @@ func (ps *Processes) slowWork() time.Duration {
 	return ps.clocks.Draw(ps.current.pace.Work)
 }
 
-// sleep is time.Sleep for a node without goroutines. It reports false if the node cannot be held.
+// sleep is time.Sleep for a node without goroutines. It reports false if the node cannot be delayed.
 func (ps *Processes) sleep(d time.Duration) bool {
 	p := ps.turn.running
 	if p == nil || !p.mayDelay() {

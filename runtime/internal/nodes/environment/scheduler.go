@@ -40,7 +40,7 @@ func (p *Process) schedule(t task) {
 	}
 	draw.SetOwnDisk(p.Storage.dir != "")
 	m := p.machine
-	if !m.w.current.pace.TakesTime() { // such runs were saved with all turns in one piece
+	if !m.w.current.rules.EndsSpins {
 		m.w.Scheduler.Go(m.id, m.now(), do)
 	} else if !m.w.Scheduler.TryGo(m.id, m.now(), do) {
 		m.endSpin()
@@ -52,10 +52,10 @@ func (p *Process) schedule(t task) {
 	m.w.watchdog.checkCycles()
 }
 
-// endSpin goes on with an event in which goroutines stay busy. They may spin until a held one goes on, while no time
+// endSpin goes on with an event in which goroutines stay busy. They may spin until a delayed one goes on, while no time
 // passes. So the holds end early, before the node counts as busy for ever.
 func (m *machine) endSpin() {
-	const mostRounds = 100 // a goroutine may be held again
+	const mostRounds = 100 // a goroutine may be delayed again
 	for round := 0; round < mostRounds && len(m.delays) > 0; round++ {
 		m.expireDelays()
 		if m.w.Scheduler.TryGo(m.id, m.now(), m.wakeDue) {
@@ -80,7 +80,7 @@ type spins struct {
 	count int
 }
 
-// awaitDelayed lets a goroutine that spins wait for the held goroutines of its node, and reports whether there are any.
+// awaitDelayed lets a goroutine that spins wait for the delayed goroutines of its node, and reports whether there are any.
 func (p *Process) awaitDelayed() bool {
 	m := p.machine
 	switch {

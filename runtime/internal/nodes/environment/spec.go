@@ -3,6 +3,7 @@
 package environment
 
 import (
+	"github.com/ijongo/ijongo/runtime/internal/nodes/migrate"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
@@ -41,16 +42,10 @@ type Spec struct {
 	Late error // the harness has declared something during the run
 }
 
-// usualLatency bounds the default latency. A protocol with a long timeout often has shorter deadlines too.
-const usualLatency = 100 * time.Millisecond
-
 // LatencyAt returns the latency in a run with some pace.
 func (s *Spec) LatencyAt(pace course.Pace) time.Duration {
-	switch {
-	case s.Latency > 0:
+	if s.Latency > 0 {
 		return s.Latency
-	case pace.TakesTime():
-		return min(s.Timeout/20, usualLatency)
 	}
-	return s.Timeout / 20
+	return min(s.Timeout/20, migrate.RulesOf(pace).MostLatency)
 }

@@ -83,7 +83,7 @@ func (r *recovery) extraTime() time.Duration {
 		mostTasks    = 200_000 // bounds the cost of a real stall
 		mostTimeouts = 3600    // of a timer that is worth waiting for
 	)
-	if !r.current.spec.RecoveryGrows || !r.current.pace.TakesTime() || r.tally.Tasks-r.firstTasks > mostTasks {
+	if !r.current.spec.RecoveryGrows || !r.current.rules.RecoveryGrows || r.tally.Tasks-r.firstTasks > mostTasks {
 		return 0
 	}
 	r.processes.noteScheduledTimers()
@@ -111,7 +111,7 @@ func (r *recovery) advice(s *check.Stall) string {
 		return " (if the protocol may be that slow, raise c.Recovery)"
 	}
 	hadNoFault := r.tally.Faults == [nemesis.Verbs]int{} && r.current.away == 0
-	if hadNoFault && r.tally.NeverBegan(s.Check) && r.tally.Messages > 0 && r.current.latency() >= usualLatency {
+	if hadNoFault && r.tally.NeverBegan(s.Check) && r.tally.Messages > 0 && r.current.latency() >= course.UsualRules().MostLatency {
 		return fmt.Sprintf(" (a message takes up to %v; if the protocol needs a faster network, lower c.Latency)", r.current.latency())
 	}
 	return ""

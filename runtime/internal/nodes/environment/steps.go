@@ -119,7 +119,7 @@ func (st *stepper) take(s course.Step) bool {
 		return st.processes.onNodes(s.Nodes, (*machine).start)
 	case nemesis.Do:
 		return st.processes.onNodes(s.Nodes, func(m *machine) bool { return st.request(m, s.Op, s.Args) })
-	case nemesis.Delay: // the trigger has held the goroutine already
+	case nemesis.Delay: // the trigger has delayed the goroutine already
 		hasDelayed := st.triggers.hasDelayed
 		st.triggers.hasDelayed = false
 		return hasDelayed

@@ -17,7 +17,7 @@ import (
 // A Tally says what one run has tested.
 type Tally struct {
 	Ops       []OpTally  // for each of Spec.Ops
-	Settled   bool       // replicas have converged on a state that is not empty, or a final check has held
+	Settled   bool       // replicas have converged on a state that is not empty, or a final check has passed
 	Away      bool       // nodes have stayed away, and the remaining nodes have recovered without them
 	NoVerdict string     // why the recovery was not checked, or ""
 	Waived    string     // why the recovery demands only that calls return and nodes stop, or ""
@@ -74,7 +74,7 @@ type Arrival struct {
 // An OpTally counts the requests of an operation.
 type OpTally struct{ Called, Answered, Rejected int }
 
-// hasOutcome reports whether the nodes have had results so far, or a check of the recovery has held.
+// hasOutcome reports whether the nodes have had results so far, or a check of the recovery has passed.
 func (t *Tally) hasOutcome() bool { return t.hasResults() || t.Settled && t.NoVerdict == "" }
 
 // hasResults reports whether the nodes have decided, answered or streamed anything.

@@ -89,7 +89,7 @@ func (m *machine) run(t task) {
 	w.Verdict.abandonIfDue()
 }
 
-// work returns when the node has done a task, or is blocked or held.
+// work returns when the node has done a task, or is blocked or delayed.
 func (p *Process) work(t task) {
 	w := p.machine.w
 	if w.Scheduler != nil {

@@ -48,7 +48,7 @@ func (p *Process) SetTimer(id uint64, d, period time.Duration, f func()) {
 	}
 }
 
-// unlessDelayed returns a function that calls f, unless an earlier call may be held up. A loop over a ticker would not
+// unlessDelayed returns a function that calls f, unless an earlier call may be delayed. A loop over a ticker would not
 // overlap with itself either.
 func (m *machine) unlessDelayed(f func()) func() {
 	calls := 0

@@ -128,7 +128,7 @@ func (tg *Triggers) listen() {
 	}
 	tg.listener.Kinds = probe.VisitPlace | probe.VisitValue | probe.VisitRecord | probe.VisitBin
 	if tg.hearsChecks || tg.learned.States.MixesChecks {
-		tg.listener.Kinds |= probe.VisitHeld | probe.VisitAgreement
+		tg.listener.Kinds |= probe.VisitTrue | probe.VisitAgreement
 	}
 	probe.Run{}.Listen(&tg.listener)
 }

@@ -74,7 +74,7 @@ func (v *Verdict) Refuse(mistake error) {
 	v.over = true
 }
 
-// failureOf returns the failure of a check. Stored failures and patterns may know a leak by its check alone.
+// failureOf returns the failure of a check. A stored failure may know a leak by its check alone.
 func failureOf(name, state, text string) run.Failure {
 	f := run.Failure{Check: name, State: state, Text: text}
 	if name == check.Stops && state != "" {

@@ -39,11 +39,11 @@ func (wd *watchdog) explainLeak(m *machine) (state, text string) {
 }
 
 // onSpin lets others go on if a goroutine polls at points without blocking, as Go would preempt it. If that does not
-// help, it may wait for a held goroutine, and is held as long. A loop that still goes on is a hang. OnSpin reports
+// help, it may wait for a delayed goroutine, and is delayed as long. A loop that still goes on is a hang. OnSpin reports
 // whether the goroutine is at a place at which it can be stopped.
 func (wd *watchdog) onSpin() bool {
 	p := wd.turn.running
-	if p == nil || wd.turn.inPoint || !wd.current.pace.TakesTime() || !p.mayDelay() {
+	if p == nil || wd.turn.inPoint || !wd.current.rules.EndsSpins || !p.mayDelay() {
 		return false
 	}
 	wd.turn.inPoint = true

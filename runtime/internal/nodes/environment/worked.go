@@ -2,12 +2,7 @@
 
 package environment
 
-import (
-	"slices"
-
-	"github.com/ijongo/ijongo/runtime/internal/nodes/check"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
-)
+import "github.com/ijongo/ijongo/runtime/tool/wire"
 
 // This file says what the latest run is worth to a search: whether its nodes had work, and its checks something to judge.
 
@@ -38,12 +33,5 @@ func (w *World) Taken(op int) (n int) {
 
 // HadSubject reports whether the run has given a declared check something to judge.
 func (w *World) HadSubject(name string) bool {
-	switch name {
-	case check.Durable, check.InOrder, check.OnlyProposed:
-		return w.checks.History.Log.Len() > 0
-	case check.Converged:
-		return w.checks.Evidence.Compared
-	}
-	isAlways := slices.ContainsFunc(w.current.spec.Checks.Always, func(c check.Condition) bool { return c.Name == name })
-	return !isAlways || w.checks.Evidence.HasAlways
+	return w.checks.HadSubject(&w.current.spec.Checks, name)
 }

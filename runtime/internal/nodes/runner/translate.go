@@ -92,9 +92,9 @@ func (r *Runner) fromText(x *translation) error {
 		return err
 	}
 	x.scenario = s
-	if !s.OfNodes {
-		return s.PosOf("scenario", "").Errorf("version %d is for clusters of servers, and this is a harness of nodes (write: ijongo scenario %d)",
-			scenario.Version, scenario.NodesVersion)
+	if !s.IsForNodes() {
+		return s.PosOf("scenario", "").Errorf("the scenario is for a cluster of servers, and this is a harness of nodes (write: %s)",
+			scenario.ForNodes.FirstLine())
 	}
 	spec, err := h.SpecWith(s.Set)
 	if err != nil {

@@ -38,12 +38,12 @@ const (
 	crashSoon          // it crashes before one of its next sends, writes or syncs, and starts again
 	restart            // it finishes its task, crashes, and starts again
 	crash              // it crashes, and stays down for a while
-	flood              // all faults end, and what was held back arrives
+	flood              // all faults end, and the messages of stalled links arrive
 	isolate            // it is cut off from all peers
 	isolatePeer        // another node is cut off
 	split              // it is cut off together with one peer
 	cutOne             // it is cut off from one peer
-	deafen             // messages to it are held
+	deafen             // the links to it are stalled
 	mute               // its messages are lost
 )
 

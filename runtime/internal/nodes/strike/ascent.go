@@ -195,8 +195,8 @@ func (s *Search) appendDue(steps []course.Step, v victim) []course.Step {
 		}
 		return steps
 	}
-	if held := s.appendHold(steps, v); len(held) > len(steps) {
-		steps, v.afterTrigger = held, false // only one step can act at the visit
+	if delayed := s.appendDelay(steps, v); len(delayed) > len(steps) {
+		steps, v.afterTrigger = delayed, false // only one step can act at the visit
 	}
 	if s.chance(dueChance) {
 		steps = s.appendStrike(steps, v)

@@ -83,12 +83,12 @@ func (s *Search) appendParts(steps []course.Step, v victim) []course.Step {
 	return b.steps
 }
 
-// appendHold sometimes holds the goroutine that has just passed a stage, if a forbidden place could end the attempt
+// appendDelay sometimes holds the goroutine that has just passed a stage, if a forbidden place could end the attempt
 // before the next stage. Often that goroutine is about to pass the place, as in a race between two of its statements.
-func (s *Search) appendHold(steps []course.Step, v victim) []course.Step {
+func (s *Search) appendDelay(steps []course.Step, v victim) []course.Step {
 	r, hold := &s.run, part{kind: delayPart}
 	isThreatened := !r.isComplete() && len(r.Stages[r.progress.level].Unless) > 0
-	if !s.uses.delays || !isThreatened || !s.chance(min(holdChance*s.partWeight(hold), dueChance)) {
+	if !s.uses.delays || !isThreatened || !s.chance(min(delayChance*s.partWeight(hold), dueChance)) {
 		return steps
 	}
 	b := s.newBuilder(steps, v)

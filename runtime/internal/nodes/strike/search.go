@@ -65,7 +65,7 @@ type mechanisms struct {
 	learning    bool // it prefers the settings, mixtures and parts that have led on
 	margins     bool // a narrower miss of a stage, or a better max or min, is progress
 	stragglers  bool // messages are put aside before a stage, and arrive after it
-	delays      bool // a goroutine is often held at a stage, if the next has to come before some other place
+	delays      bool // a goroutine is often delayed at a stage, if the next has to come before some other place
 	shortcuts   bool // most runs that do not pass the last stage get no recovery
 }
 

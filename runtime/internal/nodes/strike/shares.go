@@ -182,7 +182,7 @@ const (
 	editShare         = 0.3  // of the runs that use a way
 	stragglerShare    = 0.15 // of those that are not edited otherwise
 	releaseChance     = 0.5  // that stragglers arrive after some progress
-	holdChance        = 0.4  // that a goroutine is held after some progress, if a forbidden place could end the attempt
+	delayChance       = 0.4  // that a goroutine is delayed after some progress, if a forbidden place could end the attempt
 	variationShare    = 0.25 // likewise
 	repetitionShare   = 0.4  // the chance that a run repeats what has led on from its level
 	dueChance         = 0.8  // that it otherwise strikes where it has made progress

@@ -55,7 +55,7 @@ func (s *Search) drawSpan(least float64) time.Duration {
 	return s.bounded(s.orNearTimer(s.timeouts(s.logUniform(least, mostSpan))))
 }
 
-// drawDelay returns how long a goroutine is held: from part of a latency to a few timeouts.
+// drawDelay returns how long a goroutine is delayed: from part of a latency to a few timeouts.
 func (s *Search) drawDelay() time.Duration {
 	d := s.logUniform(float64(s.world.Latency())/2, mostDelay*float64(s.setup().Timeout))
 	return s.bounded(s.orNearTimer(wholeMilliseconds(time.Duration(d))))

@@ -68,7 +68,7 @@ func (*packetCount) isBody()             {}
 var sealed = Sealed{reflect.TypeFor[signature]()}
 
 func actionOf(t testing.TB, lie string) scenario.Action {
-	s, err := scenario.Parse([]byte("ijongo scenario 2\n" + lie + " in M from a to b"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for nodes\n" + lie + " in M from a to b"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,9 +30,9 @@ type Mutator struct {
 type method int
 
 const (
-	mutant method = iota // change an entry of the queue
-	fresh                // ignore the entry, and draw a random input
-	longer               // append random events to the entry
+	variant method = iota // change an entry of the queue
+	fresh                 // ignore the entry, and draw a random input
+	longer                // append random events to the entry
 )
 
 // shares are the parts of the cost that the methods get. Fresh inputs get much, because random schedules are hard to
@@ -40,7 +40,7 @@ const (
 //
 // These are shares of the cost, and not of the number of inputs. With equal numbers nearly all events would belong to
 // the longest inputs, and a find would take twice as many events.
-var shares = []float64{mutant: 0.4, fresh: 0.4, longer: 0.2}
+var shares = []float64{variant: 0.4, fresh: 0.4, longer: 0.2}
 
 // Room returns the size of the buffer that [New] needs.
 func Room(l *wire.Layout) int { return wire.MaxInput + l.Header + l.Record }
@@ -70,12 +70,12 @@ func (m *Mutator) Fuzz(in, other []byte, maxLen int) []byte {
 	m.setMaxLen(maxLen)
 	in = ordered.Head(in, m.maxLen)
 	m.buf = append(m.buf[:0], in...)
-	m.method = mutant
+	m.method = variant
 	if hasEvents := m.layout.Record > 0; hasEvents { // AFL++ itself is as good at making plain bytes
 		m.method = method(m.methods.next())
 	}
 	switch m.method {
-	case mutant:
+	case variant:
 		m.parent.Data, m.other.Data = in, other
 		m.buf = m.maker.Mutate(m.buf, &m.parent, &m.other)
 	case fresh:

@@ -298,9 +298,9 @@ func (f *follower) replacements(n int) []Variant {
 	if !canPass {
 		return variants
 	}
-	standsIn := strings.Join(f.remarks, "\n")
+	remarks := strings.Join(f.remarks, "\n")
 	for i := range variants {
-		variants[i].StandsIn = standsIn
+		variants[i].Replaces = remarks
 	}
 	return variants
 }

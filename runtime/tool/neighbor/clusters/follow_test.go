@@ -11,7 +11,7 @@ import (
 )
 
 func TestWaitsForFormerCallers(t *testing.T) {
-	s := parse("ijongo scenario 1\nwhen syscall fsync in kv.save on b: kill it")
+	s := parse("ijongo scenario 3 for a cluster\nwhen syscall fsync in kv.save on b: kill it")
 	entries := []scenario.State{{Kind: scenario.Func, Name: "kv.move"}, {Kind: scenario.Func, Name: "kv.put"}}
 	f := &follower{scenario: s}
 	f.apply(move{0, Fate{Triggers: []*scenario.Trigger{s.Steps[0].When}, Replacements: 1, After: entries}})

@@ -205,11 +205,11 @@ func (f *follower) tryVariants(s *scenario.Scenario, variants []Variant, v *rule
 		case !rules.TookAllSteps(s, o):
 		case v.Result == rules.Fixed:
 			v.Effective++
-		case variant.StandsIn != "":
+		case variant.Replaces != "":
 			v.Effective++
 			v.Outcome = o
 			v.Seed = variant.Seed
-			v.PassInstead(variant.StandsIn)
+			v.PassInstead(variant.Replaces)
 		}
 		return true
 	})

@@ -11,7 +11,7 @@ import (
 )
 
 func TestStronger(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: do put on a\nwhen saved, 3rd time: kill it for 1s\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 1s: do put on a\nwhen saved, 3rd time: kill it for 1s\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestMoreLinks(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 2\nblock b to a\ndo add on b\nrelease b to a\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for nodes\nblock b to a\ndo add on b\nrelease b to a\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

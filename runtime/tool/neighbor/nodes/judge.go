@@ -89,7 +89,7 @@ func blame(v *rules.Verdict, s *scenario.Scenario, loss wire.Idle) {
 // share returns how many of the n further runs of a scenario go to neighbors. The others are for other seeds.
 func share(s *scenario.Scenario, n int) int {
 	expectsFailure := s.Expect != ""
-	if !s.OfNodes || !expectsFailure || len(s.Steps) == 0 {
+	if !s.IsForNodes() || !expectsFailure || len(s.Steps) == 0 {
 		return 0
 	}
 	mostSeedsFailed := 2*s.Fails > s.Seeds

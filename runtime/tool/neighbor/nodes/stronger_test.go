@@ -32,7 +32,7 @@ func neighborsOf(t *testing.T, steps string, limits wire.NodesLimits) (all []*sc
 		}
 		return p
 	}
-	written := parse([]byte("ijongo scenario 2\n" + steps + "expect lost\nfails 100 of 100\n"))
+	written := parse([]byte("ijongo scenario 3 for nodes\n" + steps + "expect lost\nfails 100 of 100\n"))
 	play := func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
 		return func(yield func(wire.Outcome, error) bool) {
 			for input := range inputs {

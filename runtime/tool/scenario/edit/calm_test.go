@@ -11,7 +11,7 @@ import (
 )
 
 func TestFaultlessRunKeepsCallsAndComparisons(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nviews leader kill\nat 1s: kill a for 2m, outage\nwhen elected: delay it by 1ms\n" +
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nviews leader kill\nat 1s: kill a for 2m, outage\nwhen elected: delay it by 1ms\n" +
 		"when elected: do compact on it\nat 9s: kill a\n"))
 	if err != nil {
 		t.Fatal(err)

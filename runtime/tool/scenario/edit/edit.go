@@ -38,7 +38,7 @@ func Reseeded(s *scenario.Scenario, i int, base uint64) *scenario.Scenario {
 // Without returns s without the actions of some steps. Their cues and seeds stay, so that the other steps keep
 // their times and targets, and the runs are equal up to the first removed action.
 func Without(s *scenario.Scenario, steps ...int) *scenario.Scenario {
-	if s.OfNodes { // nodes have no clients whose pace a fault would change
+	if s.IsForNodes() { // nodes have no clients whose pace a fault would change
 		return Steps(s, func(step *scenario.Step) {
 			step.Action = Wait
 			step.Achieved = 0

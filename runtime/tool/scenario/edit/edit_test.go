@@ -12,7 +12,7 @@ import (
 
 // A removed fault leaves the run as long as it was, or a failure that needs time would seem to need it.
 func TestWithoutKeepsTheLength(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 2m, outage\nfrom 2s to 5s when rare on a: after 1ms, kill it\nwhen acked: delay it by 1ms"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 1s: kill a for 2m, outage\nfrom 2s to 5s when rare on a: after 1ms, kill it\nwhen acked: delay it by 1ms"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func TestLossless(t *testing.T) {
 		"block a to b":                "[hold a to b heal]",
 		"lose every Vote from a to b": "[postpone every Vote from a to b heal]",
 	} {
-		s, err := scenario.Parse([]byte("ijongo scenario 2\n" + step + "\nheal"))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for nodes\n" + step + "\nheal"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -76,5 +76,5 @@ func NeedsCheck(s *scenario.Scenario) bool {
 	}
 	isTestFailure := strings.HasPrefix(name, string(wire.Failed)+" ")
 	endsAnyRun := ExpectsPanic(s) || endsProcess.MatchString(name) || isTestFailure
-	return s.Check != "" || !s.OfNodes || !endsAnyRun
+	return s.Check != "" || !s.IsForNodes() || !endsAnyRun
 }

@@ -60,7 +60,7 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 		case Expected(s, o):
 			v.fail(Fails, seed, o)
 			return nil
-		case o.Ending == wire.Hang && s.OfNodes: // each of its many seeds might cost the timeout
+		case o.Ending == wire.Hang && s.IsForNodes(): // each of its many seeds might cost the timeout
 			v.fail(FailsOtherwise, seed, o)
 			return nil
 		case o.Ending != wire.OK && v.Result != FailsOtherwise:

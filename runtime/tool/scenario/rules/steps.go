@@ -16,7 +16,7 @@ import (
 // was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
 // if some steps have none.
 func Drawn(s *scenario.Scenario) bool {
-	if s.OfNodes {
+	if s.IsForNodes() {
 		return s.Seeds == 0 && s.Run != 0
 	}
 	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
@@ -58,12 +58,12 @@ func stepsOf(idle []wire.Idle) map[int]bool {
 // harness marks the steps that must not be idle as lost. A scenario that has never failed may just be wrong.
 func mayIdle(s *scenario.Scenario) bool {
 	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
-	return s.OfNodes && hasFailed || Drawn(s)
+	return s.IsForNodes() && hasFailed || Drawn(s)
 }
 
 // mayMiss reports whether a scenario can pass although a trigger does not come. Only an entry of the corpus of nodes
 // can, because its pass does not say that a failure is fixed.
-func mayMiss(s *scenario.Scenario) bool { return s.OfNodes && Drawn(s) && s.Expect == "" }
+func mayMiss(s *scenario.Scenario) bool { return s.IsForNodes() && Drawn(s) && s.Expect == "" }
 
 func isFault(i wire.Idle) bool { return !i.Repair }
 

@@ -167,9 +167,9 @@ type Variant struct {
 	*scenario.Scenario
 	How string // describes the change in a report, such as "with other waits"
 
-	// StandsIn is set if the variant replaces a scenario that no longer applies as written. It tells the user what
+	// Replaces is set if the variant replaces a scenario that no longer applies as written. It tells the user what
 	// was replaced. If such a variant passes and takes all steps, the scenario passes.
-	StandsIn string
+	Replaces string
 }
 
 // FailIn records that a variant has failed as expected in the run o.

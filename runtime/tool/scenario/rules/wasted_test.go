@@ -38,7 +38,7 @@ func refusing(refuses func(step int, seed uint64) bool) Player {
 
 func TestStepsThatNoLongerWork(t *testing.T) {
 	const (
-		nodes, cluster       = "ijongo scenario 2\nexpect lost\n", "ijongo scenario 1\nexpect lost\n"
+		nodes, cluster       = "ijongo scenario 3 for nodes\nexpect lost\n", "ijongo scenario 3 for a cluster\nexpect lost\n"
 		steady, lucky, drawn = nodes + "fails 100 of 100\n", nodes + "fails 3 of 100\n", nodes + "run 1\n"
 	)
 	from := func(first int) func(int, uint64) bool { return func(step int, _ uint64) bool { return step >= first } }

@@ -137,7 +137,7 @@ func (m *model) Each(ctx context.Context, inputs iter.Seq[[]byte], _ bool) iter.
 // failing returns the scenario with some steps and a seed with which it fails, and the key.
 func failing(t *testing.T, h repro.Harness, steps string) (*scenario.Scenario, string) {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps))
 	for ; err == nil && s.Seed < 1000; s.Seed++ {
 		var o wire.Outcome
 		if o, err = h.Run(t.Context(), s.Format(), false); o.Ending != wire.OK {

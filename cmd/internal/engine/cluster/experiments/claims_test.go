@@ -16,7 +16,7 @@ import (
 // diagnoseWithin diagnoses a violation with a budget of some runs. A budget of 0 has no end.
 func diagnoseWithin(t *testing.T, m model, steps string, budget int) *experiment.Diagnosis {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps))
 	if err != nil {
 		t.Fatal(err)
 	}

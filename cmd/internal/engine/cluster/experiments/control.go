@@ -108,10 +108,10 @@ func (s *slide) closesByClock(w window) bool {
 		!s.fails(s.at(w.last).Edited(s.step, func(step *scenario.Step) { step.For += gap }))
 }
 
-// failsWithout reports whether a delay also does harm if the goroutine of a point is held back, from an instant
+// failsWithout reports whether a delay also does harm if the goroutine of a point is delayed, from an instant
 // until well after the delay has ended at another. If it does not, passes says whether the run has no other failure.
 func (p probe) failsWithout(rival wire.Point, delay experiment.Variant, from, ends time.Duration) (fails, passes bool) {
-	delay.Experiment = wire.Experiment{Machine: rival.Machine, Held: rival.Goroutine, From: from, Until: ends + 5*nearby, Sites: true}
+	delay.Experiment = wire.Experiment{Machine: rival.Machine, Delayed: rival.Goroutine, From: from, Until: ends + 5*nearby, Sites: true}
 	if p.FailsOnce(delay) {
 		return true, false
 	}

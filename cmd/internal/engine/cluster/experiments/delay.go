@@ -56,9 +56,9 @@ func (q *inquiry) delay(step int) *experiment.Cause {
 	if !needed {
 		return c
 	}
-	c.Control = "The same delay is harmless if that other goroutine is held back."
+	c.Control = "The same delay is harmless if that other goroutine is delayed."
 	if !passesAlone {
-		c.Control = "The run fails in another way if that other goroutine is held back."
+		c.Control = "The run fails in another way if that other goroutine is delayed."
 	}
 	if exact := q.Confirm(new(*c), l.until(l.enough), l.until(l.short)); exact.Confirmed {
 		return exact
@@ -82,7 +82,7 @@ func (l *length) until(ends time.Duration) experiment.Variant {
 }
 
 // turnsAt reports whether the delay has to last exactly until the first point of a rival, and that point follows a
-// statement. A goroutine cannot be held back before such a statement, so its control shows nothing.
+// statement. A goroutine cannot be delayed before such a statement, so its control shows nothing.
 func (l *length) turnsAt(first wire.Point) bool {
 	follows := first.Kind == wire.PointSite && first.Name != "" && !strings.HasSuffix(first.Name, "{") && !strings.HasSuffix(first.Name, ":")
 	return follows && !l.fails(l.until(first.At-20*time.Microsecond))

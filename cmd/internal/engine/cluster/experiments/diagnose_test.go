@@ -102,7 +102,7 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 
 func diagnose(ctx context.Context, t *testing.T, m model, steps string) *experiment.Diagnosis {
 	t.Helper()
-	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\n" + steps))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -188,7 +188,7 @@ func TestFewest(t *testing.T) {
 
 // A twin that fails in another way has not passed, and the cause has to say so.
 func TestTwinThatFailsOtherwise(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 75ms: kill a for 1ms\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 75ms: kill a for 1ms\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

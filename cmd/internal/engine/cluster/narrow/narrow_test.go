@@ -57,7 +57,7 @@ func needing(numbers ...int) sender {
 }
 
 func searchOf(t *testing.T, system sender) *Search {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 0s: slow a to b by 50ms for 4s\n"))
+	s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nat 0s: slow a to b by 50ms for 4s\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,7 @@ func TestShrinkCallers(t *testing.T) {
 			}
 			return outcome("")
 		}}
-		got := m.shrink(t, parse("ijongo scenario 1\nwhen syscall write in "+ofTerm+": powercut it"))
+		got := m.shrink(t, parse("ijongo scenario 3 for a cluster\nwhen syscall write in "+ofTerm+": powercut it"))
 		if len(got.Steps) != 1 || got.Steps[0].String() != c.want {
 			t.Errorf("got\n%swant %s", got.Format(), c.want)
 		}

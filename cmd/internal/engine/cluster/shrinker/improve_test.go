@@ -97,7 +97,7 @@ func trioModel(fails func(*trio) bool) *model {
 
 // drawn returns a scenario as a search writes it, with some steps between others that do not matter.
 func drawn(steps ...string) *scenario.Scenario {
-	text := "ijongo scenario 1\nmachines a b c\nseed 4\nwatch all\nat 500ms: wait, seed 9\n"
+	text := "ijongo scenario 3 for a cluster\nmachines a b c\nseed 4\nwatch all\nat 500ms: wait, seed 9\n"
 	for i, step := range steps {
 		text += fmt.Sprintf("after 10ms: slow a to b by 1ms for 1ms, seed %d\nafter 10ms: wait\n%s, seed %d\n", 2*i, step, 2*i+1)
 	}
@@ -146,7 +146,7 @@ func TestShrinkDelaysAFaultThatComesTooEarly(t *testing.T) {
 			}
 			return o
 		}
-		s := parse("ijongo scenario 1\nseed 4\nat 49ms: kill a for 1s")
+		s := parse("ijongo scenario 3 for a cluster\nseed 4\nat 49ms: kill a for 1s")
 		wantSteps(t, shrunk(t, m, s, 200), shrink.RateSeeds, "at "+want+": kill a for 1s")
 	}
 }
@@ -157,7 +157,7 @@ func TestShrinkMergesACrashWithWhatHoldsItsState(t *testing.T) {
 		held := n > 1 && c.acts[n-2].Verb == scenario.Pause && c.acts[n-2].When != nil
 		return c.last().Verb == scenario.Kill && c.last().machine == c.leader && (held || c.last().When != nil && c.last().Delay == 0)
 	})
-	s := parse("ijongo scenario 1\nwhen applies: pause it for 1s\nafter 300ms: kill it for 1s")
+	s := parse("ijongo scenario 3 for a cluster\nwhen applies: pause it for 1s\nafter 300ms: kill it for 1s")
 	wantSteps(t, shrunk(t, m, s, 120), 20, "when applies: kill it for 1s")
 }
 
@@ -174,7 +174,7 @@ func TestShrinkWaitsForAState(t *testing.T) {
 	m.visits = func(*scenario.Scenario) []wire.Record {
 		return []wire.Record{{At: 1500 * time.Millisecond, Kind: wire.Visited, Machine: "a", Name: "full"}}
 	}
-	s := parse("ijongo scenario 1\nat 2s: wait\nwhen adds: kill it for 1s")
+	s := parse("ijongo scenario 3 for a cluster\nat 2s: wait\nwhen adds: kill it for 1s")
 	wantSteps(t, shrunk(t, m, s, 200), shrink.RateSeeds, "when full: wait", "when adds: kill it for 1s")
 }
 
@@ -292,7 +292,7 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 
 func TestShrinkKeepsTheRateOfAnUnchangedInput(t *testing.T) {
 	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.Kill })
-	s := parse("ijongo scenario 1\nwhen applies: kill it for 1s\nfails 19 of 20")
+	s := parse("ijongo scenario 3 for a cluster\nwhen applies: kill it for 1s\nfails 19 of 20")
 	for runs := 1; runs < 30; runs++ {
 		ctx, stop := context.WithCancel(t.Context())
 		got, _ := Shrink(ctx, m.harness(), lab.New(ctx, m, func(o wire.Outcome) bool { return o.FailsWith("lost") }), s.Clone(), shrink.Goal{Lanes: 2, Status: func(s shrink.Status) {
@@ -314,7 +314,7 @@ func TestTidy(t *testing.T) {
 		"at 1s: wait\nafter 1s: wait\nwhen x: kill it\nafter 1s: wait":      "[at 2s: wait when x: kill it after 1s: wait]",
 		"when x: wait\nwhen y: kill it\nwhen z: wait\nat 5s: kill a for 1s": "[when x: wait when y: kill it when z: wait at 5s: kill a for 1s]",
 	} {
-		got := tidy(parse("ijongo scenario 1\nwatch all\n" + text))
+		got := tidy(parse("ijongo scenario 3 for a cluster\nwatch all\n" + text))
 		if fmt.Sprint(got.Steps) != want || strings.Contains(string(got.Format()), ", seed") || got.Watch {
 			t.Errorf("%s\nbecomes\n%swant %s", text, got.Format(), want)
 		}
@@ -326,7 +326,7 @@ func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
 	mostly(t, func(seed uint64) bool {
 		m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(20) == 0 })
 		m.luck = seed
-		s := parse("ijongo scenario 1\n" + strings.Repeat("after 300ms: powercut a for 100ms\n", 12))
+		s := parse("ijongo scenario 3 for a cluster\n" + strings.Repeat("after 300ms: powercut a for 100ms\n", 12))
 		for i := range s.Steps {
 			s.Steps[i].Seed = uint64(i)
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestBriefJitterIsThePartBeforeTheHarm(t *testing.T) {
-	const jitter = "ijongo scenario 1\nat 1s: jitter a to b by 50ms for 4s\n"
+	const jitter = "ijongo scenario 3 for a cluster\nat 1s: jitter a to b by 50ms for 4s\n"
 	run := narrow.Result{Played: &wire.Played{Acted: []time.Duration{time.Second, 4 * time.Second}}}
 	for at := time.Second; at <= 3*time.Second; at += 100 * time.Millisecond {
 		run.Calls = append(run.Calls, narrow.Call{Began: at})

@@ -8,7 +8,7 @@ import (
 )
 
 func TestStretchedPacketsKeepTheirOrder(t *testing.T) {
-	r := lateRun{original: parse("ijongo scenario 1\nat 1s: jitter a to b by 4s for 4s"),
+	r := lateRun{original: parse("ijongo scenario 3 for a cluster\nat 1s: jitter a to b by 4s for 4s"),
 		Calls: []narrow.Call{{Late: 2 * time.Second}, {Late: time.Second}}}
 	got := r.stretched().Calls
 	if got[0].Late != 4*time.Second || got[1].Late != 3*time.Second {

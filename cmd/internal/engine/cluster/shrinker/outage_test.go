@@ -15,7 +15,7 @@ func TestShortenOutages(t *testing.T) {
 		time.Minute:     "[at 1s: kill a for 1m0s, outage after 1m0s: kill b at 1m3s: kill c] until 1m5s",
 		3 * time.Minute: "[at 1s: kill a for 4m0s, outage after 4m0s: kill b at 4m3s: kill c] until 4m5s",
 	} {
-		s, err := scenario.Parse([]byte("ijongo scenario 1\nuntil 245s\nat 1s: kill a for 4m, outage\nafter 4m: kill b\nat 243s: kill c"))
+		s, err := scenario.Parse([]byte("ijongo scenario 3 for a cluster\nuntil 245s\nat 1s: kill a for 4m, outage\nafter 4m: kill b\nat 243s: kill c"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -71,7 +71,7 @@ func padded(seed uint64, n int, needed ...string) *scenario.Scenario {
 	rng := rand.New(rand.NewPCG(seed, 2))
 	noise := []string{"after 300ms: wait", "after 150ms: pause b for 1s", "when tick: wait", "when tick: after 3ms, powercut it for 1s"}
 	places := append(rng.Perm(n - 1)[:len(needed)-1], n-1)
-	text := "ijongo scenario 1\nwatch all\nat 1s: wait\n"
+	text := "ijongo scenario 3 for a cluster\nwatch all\nat 1s: wait\n"
 	for i := range n {
 		line := noise[rng.IntN(len(noise))]
 		if slices.Contains(places, i) {
@@ -147,7 +147,7 @@ func TestShrinkDropsAMissedTrigger(t *testing.T) {
 		}
 		return o
 	}
-	got := shrunk(t, m, parse("ijongo scenario 1\nwhen vote: kill it for 1s\nwhen never: wait\nafter 1s: heal"), 100)
+	got := shrunk(t, m, parse("ijongo scenario 3 for a cluster\nwhen vote: kill it for 1s\nwhen never: wait\nafter 1s: heal"), 100)
 	if fmt.Sprint(got.Steps) != "[when vote: kill it for 1s]" {
 		t.Errorf("got\n%s", got.Format())
 	}

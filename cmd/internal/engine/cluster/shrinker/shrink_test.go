@@ -35,7 +35,7 @@ func election(s *scenario.Scenario) (records []wire.Record) {
 	return records
 }
 
-const found = `ijongo scenario 1
+const found = `ijongo scenario 3 for a cluster
 seed 77
 at 500ms: wait, seed 3
 at 700ms: pause c for 1ms

@@ -14,7 +14,7 @@ func TestShrinkWeakensSteps(t *testing.T) {
 		"when applies on a: wipe it for 1s":    "at 1.34s: kill a for 1s",
 	} {
 		m := trioModel(func(c *trio) bool { return c.last().Verb != scenario.Wait })
-		wantSteps(t, shrunk(t, m, parse("ijongo scenario 1\n"+step), 100), shrink.RateSeeds, want)
+		wantSteps(t, shrunk(t, m, parse("ijongo scenario 3 for a cluster\n"+step), 100), shrink.RateSeeds, want)
 	}
 }
 
@@ -23,5 +23,5 @@ func TestShrinkKeepsAStepThatFailsMoreOften(t *testing.T) {
 		return c.last().Verb == scenario.PowerCut || c.last().Verb == scenario.Kill && c.leader != "b"
 	})
 	const step = "at 500ms: powercut a for 1s"
-	wantSteps(t, shrunk(t, m, parse("ijongo scenario 1\n"+step), 100), shrink.RateSeeds, step)
+	wantSteps(t, shrunk(t, m, parse("ijongo scenario 3 for a cluster\n"+step), 100), shrink.RateSeeds, step)
 }

@@ -101,7 +101,7 @@ func (k *shrinker) editPace() {
 // read a header that omits the setting.
 func (k *shrinker) tryFirstValue(setting string) {
 	s := k.Best.Scenario
-	header := scenario.Scenario{OfNodes: true, Set: s.Set.Without(setting)}
+	header := scenario.Scenario{Engine: scenario.ForNodes, Set: s.Set.Without(setting)}
 	_, played, err := repro.Read(k.Ctx, k, header.Format())
 	k.Err = err
 	if err != nil || played == nil { // played is nil if the harness does not work with these settings

@@ -47,7 +47,7 @@ func (b ballot) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.S
 
 // With the scenario's own seed, a name would do as well as the trigger.
 func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
-	input := "ijongo scenario 2\n" + strings.Repeat("after 1s: duplicate a to b\n", 101) +
+	input := "ijongo scenario 3 for nodes\n" + strings.Repeat("after 1s: duplicate a to b\n", 101) +
 		"when role becomes Leader on b, 2nd time: heal\nafter 1s: pause b for 2s\nwhen other: kill it\n"
 	d := &wire.Description{OfNodes: true}
 	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Ending != wire.OK })
@@ -79,7 +79,7 @@ func (c chaos) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Se
 		if *c.redrawn++; *c.redrawn < 10 {
 			return wire.Outcome{}, nil
 		}
-		return wire.Outcome{Ending: wire.Failed, Input: []byte("ijongo scenario 2\nwhen elected: kill b\n")}, nil
+		return wire.Outcome{Ending: wire.Failed, Input: []byte("ijongo scenario 3 for nodes\nwhen elected: kill b\n")}, nil
 	}
 	return func(yield func(wire.Outcome, error) bool) {
 		requests(func(r wire.Request) bool { return yield(answer(r)) })
@@ -87,7 +87,7 @@ func (c chaos) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Se
 }
 
 func TestNodesRedrawARunThatNeedsAllItsSteps(t *testing.T) {
-	input := "ijongo scenario 2\n" + strings.Repeat("when elected: kill a\n", 200)
+	input := "ijongo scenario 3 for nodes\n" + strings.Repeat("when elected: kill a\n", 200)
 	d := &wire.Description{OfNodes: true}
 	runner := chaos{redrawn: new(int)}
 	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Ending != wire.OK })

@@ -52,7 +52,7 @@ func (h toy) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2
 	return func(yield func(wire.Outcome, error) bool) {
 		requests(func(r wire.Request) bool {
 			if r.Read { // any bytes are a scenario without steps
-				return yield(wire.Outcome{Played: &wire.Played{Scenario: "ijongo scenario 2\n"}}, nil)
+				return yield(wire.Outcome{Played: &wire.Played{Scenario: "ijongo scenario 3 for nodes\n"}}, nil)
 			}
 			return yield(h.Run(ctx, r.Input, false))
 		})
@@ -63,7 +63,7 @@ func (h toy) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2
 func (h toy) shrink(t *testing.T, steps string, g shrink.Goal) *scenario.Scenario {
 	d := &wire.Description{OfNodes: true}
 	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.Ending != wire.OK })
-	got, err := Shrink(t.Context(), repro.Harness{Runner: h, Description: d}, l, parse("ijongo scenario 2\n"+steps), g)
+	got, err := Shrink(t.Context(), repro.Harness{Runner: h, Description: d}, l, parse("ijongo scenario 3 for nodes\n"+steps), g)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +121,7 @@ func TestNodesTryTheLastStepsAlone(t *testing.T) {
 }
 
 func TestAWaitIsCutIfTheRunFailsInIt(t *testing.T) {
-	s := parse("ijongo scenario 2\nafter 1s: heal\nafter 60s: kill a\nheal\n")
+	s := parse("ijongo scenario 3 for nodes\nafter 1s: heal\nafter 60s: kill a\nheal\n")
 	played := &wire.Played{Acted: []time.Duration{time.Second, 61 * time.Second}, Lasted: 3 * time.Second, NodesTimeout: time.Second}
 	if got := withParts(s, partsOf(s, played)).Format(); !strings.HasSuffix(string(got), "after 1s: heal\nafter 5s: wait\n") {
 		t.Errorf("got\n%s", got)

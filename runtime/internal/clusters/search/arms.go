@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A mutator is a source of plans with its name, and with its part of a search.
-type mutator struct {
+// An arm is a source of plans with its name, and with its part of a search.
+type arm struct {
 	name    string
 	weights weights
 	needs   condition
@@ -23,15 +23,15 @@ type mutator struct {
 	runs, finds uint64
 }
 
-// weights has a mutator's share of the cost for each [generate.Workload]: a cluster without requests, with only the
+// weights has an arm's share of the cost for each [generate.Workload]: a cluster without requests, with only the
 // requests of its clients, with a few operations that the search can call, and with many.
 type weights [generate.AllRequests + 1]float64
 
-// newMutators returns all mutators. Each must improve a benchmark, which "-x without=NAME"
+// newArms returns all arms. Each must improve a benchmark, which "-x without=NAME"
 // measures (bench/README.md).
-func newMutators() []*mutator {
+func newArms() []*arm {
 	revisits := rareFeatures{(*feature.Table).PickOpen, hasTrigger, revisit}
-	return []*mutator{
+	return []*arm{
 		{name: "random", weights: weights{30, 30, 24, 6}, source: freshRuns(random)},
 		{name: "scatter", weights: weights{24, 22, 18, 10}, needs: steers, source: freshRuns(scatter)},
 		{name: "changes", weights: weights{0, 2, 10, 40}, needs: steers | sweeps, source: casesOf(freshRuns(changes), generate.Changes)},
@@ -61,8 +61,8 @@ const (
 	hasSuspicions                       // some states are stages
 )
 
-// uses reports whether a mutator has a part in the search.
-func (b *board) uses(m *mutator) bool {
+// uses reports whether an arm has a part in the search.
+func (b *board) uses(m *arm) bool {
 	if b.OnlyEdits {
 		return m.name == Near
 	}
@@ -83,17 +83,17 @@ func (b *board) uses(m *mutator) bool {
 	return !slices.Contains(b.Without, m.name)
 }
 
-// RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
+// RulesIn returns the rules among the names that a search leaves out. The other names have to be of arms.
 func RulesIn(names []string) (rules generate.Rule, err error) {
-	var mutators []string
-	for _, m := range newMutators() {
-		mutators = append(mutators, m.name)
+	var arms []string
+	for _, m := range newArms() {
+		arms = append(arms, m.name)
 	}
 	for _, name := range names {
 		if i := slices.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << i
-		} else if !slices.Contains(mutators, name) {
-			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
+		} else if !slices.Contains(arms, name) {
+			return 0, fmt.Errorf("-x without: no arm %q (write some of %s; or of the rules %s)", name, strings.Join(arms, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
 	return rules, nil

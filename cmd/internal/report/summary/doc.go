@@ -1,6 +1,6 @@
-// Package account says what a search has tested, what it has not, and what would most improve its harness.
+// Package summary says what a search has tested, what it has not, and what would most improve its harness.
 //
-// [Of] makes the rows of an account from the last report of a search. The terminal, the Markdown comment and the
+// [Of] makes the rows of a summary from the last report of a search. The terminal, the Markdown comment and the
 // HTML page all show those rows: [doc.Sheet.Short] as much of them as fits on a screen, and the others all.
 // [Advice] is the first rule of a table that applies.
 //
@@ -50,5 +50,5 @@
 // In a case of the sweep, "without cfg.MaxAge" is an update that removes this option, and "cfg.MaxAge=5s after 1s"
 // is an update that replaces its value.
 //
-// The account at the end of a search has at most 20 lines.
-package account
+// The summary at the end of a search has at most 20 lines.
+package summary

@@ -16,17 +16,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// WithStandIns returns p if its program has annotations, and else a plan with stand-ins, after
+// WithClusterGuesses returns p if its program has annotations, and else a plan with guesses, after
 // which p is of no use. Suggest returns the text of a sidecar for each suggestion; those that
 // cannot be used are dropped. Beside annotations that only observe, functions stand in.
-func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
+func (p *Plan) WithClusterGuesses(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
 	written := func(a manifest.Annotation) bool { return a.Verb != probe.VerbCover || !a.Observe }
 	if p.Err() != nil {
 		return p, nil
 	}
 	if len(p.Groups)+len(p.Suspicions) > 0 || slices.ContainsFunc(p.Annotations, written) {
 		if p.OnlyObserves() && p.passes.siter.Entries > 0 {
-			p.passes.siter.StandsIn, p.StandIns = true, &manifest.StandIns{Functions: p.passes.siter.Entries, Written: len(p.Suspicions)}
+			p.passes.siter.Guesses, p.Guesses = true, &manifest.Guesses{Functions: p.passes.siter.Entries, Written: len(p.Suspicions)}
 		}
 		return p, nil
 	}
@@ -48,7 +48,7 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 		}
 	}
 	with.passes.Faults = slices.Concat(p.Faults, load.ErrorsOf(with.passes.unsuggested)) // the user cannot act on other warnings about suggestions
-	return with.passes.standingIn(), nil
+	return with.passes.guessed(), nil
 }
 
 // planSuggested plans a program again, with as many of the suggestions as have no errors.
@@ -125,10 +125,10 @@ func namesIn(sidecars ...*load.Sidecar) (keys []string) {
 	return keys
 }
 
-// standingIn completes the plan of a program that has only suggestions.
-func (ps *passes) standingIn() *Plan {
-	in := &manifest.StandIns{Functions: ps.siter.Entries}
-	ps.siter.StandsIn, ps.registry.Guessed = true, true
+// guessed completes the plan of a program that has only suggestions.
+func (ps *passes) guessed() *Plan {
+	in := &manifest.Guesses{Functions: ps.siter.Entries}
+	ps.siter.Guesses, ps.registry.Guessed = true, true
 	for _, a := range ps.registry.Annotations.List {
 		if !a.Observe {
 			a.From, in.Suggested = probe.FromSuggest, append(in.Suggested, a.Name)
@@ -142,7 +142,7 @@ func (ps *passes) standingIn() *Plan {
 	}
 	m := ps.emitter.Manifest()
 	if in.Functions+len(in.Suggested) > 0 {
-		m.StandIns = in
+		m.Guesses = in
 	}
 	return &Plan{m, ps.Faults, ps}
 }

@@ -8,17 +8,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/ordered"
 )
 
-// mostStandIns keeps the states of a search few.
-const mostStandIns = 8
+// mostGuesses keeps the states of a search few.
+const mostGuesses = 8
 
-// StandIns returns the best suggestions for loaded packages, unchecked and each as a sidecar,
-// for [rewrite.Plan.WithStandIns]. Steps and branches are left out: a search finds the rare
+// ClusterGuesses returns the best suggestions for loaded packages, unchecked and each as a sidecar,
+// for [rewrite.Plan.WithClusterGuesses]. Steps and branches are left out: a search finds the rare
 // functions by its runs. So are the fields of generic types, which cannot be watched.
-func StandIns(loaded []*packages.Package) (sidecars []string) {
+func ClusterGuesses(loaded []*packages.Package) (sidecars []string) {
 	all := slices.DeleteFunc(ranked(loaded), func(s Suggestion) bool {
 		return s.class != ofState || s.field != nil && s.field.generic
 	})
-	for _, s := range ordered.Head(all, mostStandIns) {
+	for _, s := range ordered.Head(all, mostGuesses) {
 		s.Module = "" // its package is loaded already
 		sidecars = append(sidecars, Sidecar([]Suggestion{s}))
 	}

@@ -1,4 +1,4 @@
-// Package closure keeps what a search has reached of a goal, as a regression test.
+// Package savedgoal keeps what a search has reached of a goal, as a regression test.
 //
 // [Save] chooses a few short scenarios that together hit all bins of the goal which the search has hit. They lie
 // in testdata/goals/FuzzXxx/GOAL, with an index of the bins that each is there for. [Check] replays them, and
@@ -23,4 +23,4 @@
 //   - If they stop earlier, as package stages expects after a fix, the test passes and names the stage. In a
 //     cluster, this needs never.
 //   - If they stop earlier in another way, or the suspicion is gone, the stage counts as a lost bin.
-package closure
+package savedgoal

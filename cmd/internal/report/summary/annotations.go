@@ -1,4 +1,4 @@
-package account
+package summary
 
 import (
 	"fmt"
@@ -58,7 +58,7 @@ func outcome(i table.ItemReport) string {
 	case violated:
 		return "was violated"
 	case i.Kind == "always", i.Kind == "agree", i.Kind == "unreachable":
-		return "held"
+		return "was true"
 	case (i.Kind == "cover" || i.Kind == "reachable") && i.Covered > 0:
 		return "was reached"
 	case i.Kind == "sometimes" && i.Covered > 0:
