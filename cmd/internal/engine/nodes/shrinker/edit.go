@@ -179,6 +179,7 @@ func disturbs(s scenario.Step) bool {
 func (k *shrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario {
 	return slices.Concat(
 		k.fewerSteps(s, i),
+		healedInstead(s, i, k.machines()),
 		plainerTriggers(s, i),
 		changes(s, i, k.plainerTargets(s, i)...),
 		changes(s, i, plainerTiming(s.Steps[i])...),
@@ -200,8 +201,8 @@ func (k *shrinker) plainerTargets(s *scenario.Scenario, i int) (all []stepChange
 		all = append(all, func(c *scenario.Step) { c.Target = scenario.Target{Kind: scenario.It} })
 	}
 	disturbsAll := step.Target.Kind == scenario.All && disturbs(step)
-	if disturbsAll && k.Best.Played != nil {
-		for _, node := range k.Best.Played.Machines {
+	if disturbsAll {
+		for _, node := range k.machines() {
 			all = append(all, func(c *scenario.Step) { c.Target = scenario.Machines(node) })
 		}
 	}
