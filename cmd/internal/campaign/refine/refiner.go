@@ -72,6 +72,7 @@ func New(t *triage.Triage, c Config) *Refiner {
 		r.share = &examiningShare{meter: t.Target.Meter(), least: r.budget.least}
 		if c.ByRuns {
 			r.share.least *= leastByRuns
+			r.share.needed = neededByRuns * r.share.least
 		}
 	}
 	return r
