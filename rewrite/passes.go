@@ -75,7 +75,7 @@ func planFor(ctx context.Context, prog *load.Code) (*Plan, error) {
 	if err := ps.simulate(ctx); err != nil {
 		return nil, err
 	}
-	ps.Faults = append(ps.Faults, slices.Concat(annotated, ps.wordList.Words.Warnings, (&emit.Embedder{prog}).PlanEmbeds())...)
+	ps.Faults = append(ps.Faults, slices.Concat(annotated, ps.wordList.Words.Warnings, (&emit.Embedder{Code: prog}).PlanEmbeds())...)
 	ps.Faults.Sort()
 	ps.annotator.RefuseLostChecks()
 	if err := ps.emitter.Begin(); err != nil {
@@ -171,7 +171,7 @@ func planUntilComplete(ctx context.Context, c *Config) (*Plan, error) {
 			continue
 		}
 		more := p.passes.annotator.Counterparts()
-		if len(more) == 0 && !(&annotate.Hinter{prog}).ReviseHints() {
+		if len(more) == 0 && !(&annotate.Hinter{Code: prog}).ReviseHints() {
 			return p, prog.Beyond.Err
 		}
 		c.Patterns = slices.Concat(c.Patterns, more)

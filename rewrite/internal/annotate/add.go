@@ -73,7 +73,7 @@ func (an *Annotator) planAdd(p *load.Package, line *annot.Add) annot.Errors {
 	placed, faults := annot.ParseFile(an.Fset, f, src)
 	an.Faults = append(an.Faults, load.LeaveOut(placed, faults, "a file that a sidecar adds is not instrumented")...)
 	errs := an.redeclared(p, f)
-	p.Adds = append(p.Adds, &load.Addition{line, src, f})
+	p.Adds = append(p.Adds, &load.Addition{Line: line, Src: src, Ast: f})
 	return errs
 }
 

@@ -298,7 +298,7 @@ func (em *Emitter) Store(m *manifest.Manifest) error {
 	case r.Coupled != nil:
 		files[r.CoupledKey] = nil
 	case hasAllCoupled && r.CoupledKey != "" && !c.LookedBeyond:
-		data, err := json.Marshal(load.StoredAnnotations{m.Annotations, m.Groups, m.Suspicions})
+		data, err := json.Marshal(load.StoredAnnotations{List: m.Annotations, Groups: m.Groups, Suspicions: m.Suspicions})
 		if err != nil {
 			return err
 		}
