@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/engine/engines"
 )
 
 // Unfinished says what a report lacks because its runs were stopped.
@@ -41,7 +42,8 @@ func Unreproduced(budget context.Context, f stored.File) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Report{Test: filepath.Base(f.Path), Key: "no failure is recorded", Text: text}
+	// Without a run there is nothing but the text, which the report shows as that of a byte input.
+	r := &Report{Test: filepath.Base(f.Path), Key: "no failure is recorded", Text: text, Engine: engines.OfScenario(nil)}
 	r.Paths.AddMachine()
 	if key != "" {
 		r.Key = "expected to fail with: " + key
