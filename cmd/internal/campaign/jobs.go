@@ -104,9 +104,9 @@ func (q *jobs) isNovel(o wire.Outcome) bool {
 	return true
 }
 
-// holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
+// pauseWorkers makes the workers wait while a search that may still pass finds failing runs faster than
 // it examines them. Otherwise many would be left when its time is over. They go on once examining has had its share.
-func (s *search) holdWorkers() {
+func (s *search) pauseWorkers() {
 	paused := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.HasSpentShare()
 	s.paused.Store(paused)
 	s.refiner.SetAwaited(paused)

@@ -199,7 +199,7 @@ func (s *search) loop(ctx context.Context) {
 		s.dropKnown()
 		s.startTriage(ctx)
 		s.startRefiner(ctx)
-		s.holdWorkers()
+		s.pauseWorkers()
 		if s.isIdle() {
 			return
 		}

@@ -42,7 +42,7 @@ func TestExaminingShare(t *testing.T) {
 	} {
 		searching.Close(test.searched)
 		examining.Close(test.examined)
-		s.holdWorkers()
+		s.pauseWorkers()
 		if examines := s.nextJob() >= 0; examines != test.examines || s.paused.Load() != examines || len(s.jobs.waiting) != 3 {
 			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.paused.Load(), len(s.jobs.waiting))
 		}

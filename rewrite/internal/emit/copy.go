@@ -252,7 +252,7 @@ func (em *Emitter) encode(m *manifest.Manifest) ([]byte, error) {
 	}
 	var v any = &written
 	if em.Config.Share {
-		// The hash of this manifest tells whether stored coverage is of the same program,
+		// The hash of this manifest shows whether stored coverage is of the same program,
 		// which does not depend on the dictionary.
 		v = struct {
 			*manifest.Manifest

@@ -215,7 +215,7 @@ func (tr *transport) release(senders, receivers course.Set, kind string) bool {
 	n := tr.network
 	changed := n.RemoveFilters(senders, receivers, kind)
 	if kind == network.AnyKind {
-		lasted, wasCut := n.Mend(senders, receivers, tr.clocks.Now())
+		lasted, wasCut := n.Reconnect(senders, receivers, tr.clocks.Now())
 		tr.tally.LongestFault = max(tr.tally.LongestFault, lasted)
 		changed = changed || wasCut
 	}

@@ -70,8 +70,8 @@ func (n *Network) Cut(senders, receivers course.Set, loses bool, now time.Durati
 	return changed
 }
 
-// Mend undoes Cut. It reports whether any of the links was stalled, and for how long the first of them has been.
-func (n *Network) Mend(senders, receivers course.Set, now time.Duration) (longest time.Duration, changed bool) {
+// Reconnect undoes Cut. It reports whether any of the links was stalled, and for how long the first of them has been.
+func (n *Network) Reconnect(senders, receivers course.Set, now time.Duration) (longest time.Duration, changed bool) {
 	for from := range senders.Each {
 		for to := range (n.stalled[from] & receivers).Each {
 			longest, changed = max(longest, now-n.stalledAt[from][to]), true

@@ -64,8 +64,8 @@ func TestCutAndMend(t *testing.T) {
 	if n.Cut(course.Only(a), all, true, 3*time.Second) {
 		t.Error("the same cut has changed something again")
 	}
-	if longest, changed := n.Mend(all, all, 5*time.Second); longest != 4*time.Second || !changed || n.HasFault() || n.IsBlocked(a, b) {
-		t.Errorf("Mend returns %v, %v", longest, changed)
+	if longest, changed := n.Reconnect(all, all, 5*time.Second); longest != 4*time.Second || !changed || n.HasFault() || n.IsBlocked(a, b) {
+		t.Errorf("Reconnect returns %v, %v", longest, changed)
 	}
 }
 
