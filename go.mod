@@ -19,7 +19,7 @@ require (
 	github.com/dave/dst v0.28.0
 	github.com/docker/go-units v0.5.0
 	github.com/google/renameio/v2 v2.0.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20270110122859-112cdee30d9d
+	github.com/ijongo/ijongo/runtime v0.0.0-20270110132340-295a9217510d
 	github.com/johannesboyne/gofakes3 v1.4.0
 	github.com/rogpeppe/go-internal v1.16.0
 	golang.org/x/mod v0.44.0
